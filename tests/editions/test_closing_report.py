@@ -100,7 +100,7 @@ def test_an_annual_report_holds_and_shows_the_results(client, edition):
     assert not FOURTH.is_valid(document)
     assert document["results"] == {
         "price_index": {"index": "145.00", "source": {"fa": "مرکز آمار", "en": "SCI"}, "is_sample": False},
-        "reach": {"reached": 6, "members": 10},
+        "reach": {"reached": 6, "members": 10, "reached_is_minimum": False},
         "same_firms": {"jobs_added": 20, "local_sales_change": "100.00", "exports_change": None},
         "verdict": [
             {"question": "worthwhile", "firms": 10, "agree": 7, "neutral": 2, "disagree": 1},

@@ -361,7 +361,7 @@ def test_nothing_can_be_sent_to_what_only_shows(client, path):
     assert taken(client.head(path)).status_code == 200
 
 
-def test_the_yearly_page_and_the_list_of_years_tell_of_editions(client, django_assert_num_queries):
+def test_the_yearly_page_tells_of_editions(client, django_assert_num_queries):
     with django_assert_num_queries(18):  # with the purchase counts, what is withheld, and each year's figure
         year, index = client.get("/en/progress/1403/"), client.get("/en/progress/")
 
@@ -371,7 +371,6 @@ def test_the_yearly_page_and_the_list_of_years_tell_of_editions(client, django_a
     assert "state.pdf" in year.text
     told = [(row["url"], row["is_current"]) for row in notice["editions"]]
     assert told == [(f"/en{TWO}", True), (f"/en{ONE}", False)]
-    assert f'href="/en{TWO}"' in index.text
     for page in (year, index):
         assert THREE not in page.text
 

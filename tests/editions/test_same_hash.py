@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "eb6ff6a82ac70334753806aeed6f63c62ce8e32f76ceebf6e64b07f4eeb43002"
+PINNED = "d9a0f899e25c6bf25b843251a9af6a34f40bf6ed14ff7419b00b31bbe32783ca"
 
 
 def full_year(*, backwards=False):

@@ -43,7 +43,7 @@ def validator(number):
 
 
 VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH = map(validator, range(1, 11))
-LATEST = validator(13)
+LATEST = validator(14)
 
 
 def objects(part):

@@ -1,4 +1,4 @@
-"""The API's ``status`` rates verified progress alone, and its description says what to read instead."""
+"""The API's ``status`` is null without a verdict, and its description says what to read instead."""
 
 import re
 
@@ -12,13 +12,13 @@ pytestmark = pytest.mark.django_db
 ADVICE = "Where “verified” is null, read “reported” and “expected_as_reported” instead."
 
 
-def test_unverified_plan_keeps_its_status(client, time_machine):
+def test_unverified_plan_has_no_status(client, time_machine):
     time_machine.move_to(TODAY)
     build_year()
 
     row = client.get("/api/v1/progress?year=1403").json()["rows"][-1]
 
-    assert row["status"] == "not_started"
+    assert row["status"] is None
     assert row["verified"] is None
     assert float(row["reported"]) == 100
     assert float(row["expected_as_reported"]) == 50
@@ -27,7 +27,7 @@ def test_unverified_plan_keeps_its_status(client, time_machine):
 def test_dictionary_explains_status(client):
     text = text_at(client, "/en/open-data/progress/")
 
-    assert "Rates the plan’s verified progress alone" in text
+    assert "Rates the plan’s verified progress." in text
     assert ADVICE in text
 
 

@@ -1,15 +1,21 @@
 """While a learner's firm is unknown, a count of firms is a minimum, and says so."""
 
 import json
+from decimal import Decimal
 
 import jsonschema
 import pytest
+from django.db import DatabaseError
+from django.urls import reverse
 
-from actionplans.models import Indicator
+from actionplans.domain.indicators.indicator_results import Result
+from actionplans.models import BaselineTarget, Indicator, IndicatorReading, Verification
 from actionplans.registries.measures import breakdown_of, with_live
+from actionplans.services import take_reading
 from council.models import ProgramYear
 from editions.documents.interim.reading import state_document
 from editions.domain.document.schemas import schema_14
+from editions.domain.headlines import indicator_note, indicator_result
 from persian.jalali import today
 from tests.members import build_firms
 from tests.reports.build_results import members
@@ -158,3 +164,64 @@ def test_report_fits_its_schema(course):
     for part in ("trainings", "results"):
         jsonschema.validate(document[part], schema_14()["properties"][part] | {"$defs": schema_14()["$defs"]})
     assert document["results"]["reach"] == {"reached": 1, "members": 3, "reached_is_minimum": True}
+
+
+@pytest.mark.parametrize(
+    ("direction", "value", "is_met", "is_missed"),
+    [("up", 3, True, False), ("up", 2, False, False), ("down", 3, False, False), ("down", 4, False, True)],
+)
+def test_minimum_proves_only_one_side(direction, value, is_met, is_missed):
+    result = Result(Indicator(direction=direction), Decimal(value), Decimal(3), is_minimum=True)
+
+    assert result.is_met == is_met
+    assert result.is_missed == is_missed
+    assert not result.not_reached_by
+
+
+@pytest.mark.parametrize("is_minimum", [True, False])
+def test_newer_minimum_contradicts_nothing(is_minimum):
+    waiting = {"reported": Decimal(1), "is_waiting": True, "reported_is_minimum": is_minimum}
+
+    assert Result(Indicator(direction="up"), Decimal(3), Decimal(3), **waiting).is_met == is_minimum
+
+
+@pytest.fixture
+def reading(course, facilitator):
+    indicator = build.indicator(course.plan, measure="firms-reached")
+    BaselineTarget.objects.create(baseline=course.plan.baselines.get(), indicator=indicator, target=3)
+    return take_reading(indicator=indicator, as_of=today(), by=facilitator)
+
+
+def test_reading_keeps_the_mark(client, course, reading):
+    course.enrolments.update(is_non_member=True)
+    plan_page = f"/en/progress/1403/plans/{course.plan.number}/"
+
+    assert "at least 1 reported, not verified" in words_at(client, plan_page)
+    assert "at least 1" in words_at(client, f"{plan_page}history/")
+    assert client.get("/api/v1/readings?year=1403").json()["rows"][-1]["is_minimum"]
+
+
+def test_report_gives_a_minimum_no_verdict(course, reading):
+    Verification.objects.create(reading=reading, verdict="verified", value=reading.value, by=build.user())
+
+    plan = next(row for row in read_document()["plans"] if row["number"] == course.plan.number)
+
+    assert not indicator_result(plan["indicators"][0], plan).has_verdict
+    assert "A minimum" in indicator_note(plan["indicators"][0], plan)
+
+
+def test_exact_count_is_proposed_as_a_new_reading(clerk, course, reading):
+    def is_proposed():
+        page = clerk.get(reverse("admin:actionplans_live"), {"year": 1403})
+        return page.context["lines"][0].is_news
+
+    assert not is_proposed()
+    course.enrolments.update(is_non_member=True)
+    assert is_proposed()
+
+
+@pytest.mark.engines
+@pytest.mark.parametrize("mark", ["is_minimum", "is_automatic"])
+def test_stored_mark_never_changes(reading, mark):
+    with pytest.raises(DatabaseError, match="append-only"):
+        IndicatorReading.objects.update(**{mark: False})

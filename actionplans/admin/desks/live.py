@@ -58,7 +58,10 @@ class Line:
     @property
     def is_news(self):
         """Whether the count says something else than the newest reading."""
-        return self.indicator.live is not None and round(self.indicator.live, 2) != self.indicator.newest_value
+        row = self.indicator
+        if row.live is None:
+            return False
+        return round(row.live, 2) != row.newest_value or row.is_minimum != bool(row.newest_is_minimum)
 
     @cached_property
     def made_of(self):
@@ -100,7 +103,9 @@ def read_lines(year, last, chosen):
     newest = newest.order_by("-as_of", "-pk")
     rows = Indicator.objects.current().filter(plan__year=year, plan__approved_by__isnull=False).exclude(measure="")
     rows = with_live(rows.select_related("plan__year"), last).annotate(
-        newest_value=Subquery(newest.values("value")[:1]), newest_on=Subquery(newest.values("as_of")[:1])
+        newest_value=Subquery(newest.values("value")[:1]),
+        newest_on=Subquery(newest.values("as_of")[:1]),
+        newest_is_minimum=Subquery(newest.values("is_minimum")[:1]),
     )
     return [Line(row, last, str(row.pk) in chosen) for row in rows.order_by("plan", "number") if find(row.measure)]
 

@@ -149,6 +149,8 @@ FIELDS = {
     "firms_taught": _("Firms reached"),
     "firms": _("Firms"),
     "firms_is_minimum": _("The number of firms is a minimum"),
+    "is_minimum": _("The number of firms is a minimum"),
+    "reported_is_minimum": _("The number of firms is a minimum"),
     "reached_is_minimum": _("The number of firms is a minimum"),
     "ended_on": pgettext_lazy("of a span of time", "End date"),
     "provider": _("Provider"),
