@@ -12,6 +12,7 @@ from council.models import BallotPaper, Seat, SeatElection, Vote
 from persian.jalali import format_day, today, year_of
 from tests.council.build_council import held_meeting, proposal
 from tests.council.editing import board
+from tests.simulation.browser import Browser
 from tests.spreadsheets.importers import Wizard
 from tests.support import build
 from tests.support.close_vote import seat_url
@@ -114,7 +115,7 @@ def test_answer_stays_editable(staff_client, first):
     stored = build.seat(NAME)
     services.adopt_decision(decision=proposal(held_meeting([first, stored])), by=None)
 
-    submit_form(staff_client, seat_url(stored), {FIELD: "other"}).accepted()
+    submit_form(staff_client, seat_url(stored), {FIELD: "still-other"}).accepted()
     submit_form(staff_client, seat_url(first), {"mobile": "09120000001"}).accepted()
     assert count_people() == 2
 
@@ -125,6 +126,24 @@ def test_answer_stays_editable(staff_client, first):
 def test_renaming_asks(staff_client, first):
     page = submit_form(staff_client, seat_url(build.seat("محمد حسنی")), {"person": NAME})
     answer(page, "other").accepted()
+
+    assert count_people() == 2
+
+
+def test_stored_answer_is_not_reused_for_another_name(staff_client, second):
+    build.seat("علی رضایی")
+
+    page = submit_form(staff_client, seat_url(second), {"person": "علی رضایی"})
+
+    assert "Choose an answer to continue." in page.text
+
+
+def test_stale_form_keeps_the_answer(staff, staff_client, first):
+    stored = build.seat(NAME)
+    stale = Browser(staff, lambda: None).open(seat_url(first)).form("person")
+    submit_form(staff_client, seat_url(stored), {FIELD: "still-other"}).accepted()
+
+    stale.submit({"mobile": "09120000001"})
 
     assert count_people() == 2
 

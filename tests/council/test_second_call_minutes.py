@@ -11,6 +11,7 @@ from council.domain.minutes.reading import read_minutes
 from council.models import Meeting, Minutes
 from persian.jalali import format_day, today
 from post.models import Message
+from search.indexing import refresh_entries
 from tests.council.build_council import council
 from tests.support import build
 from tests.support.released_files import word_text
@@ -70,6 +71,14 @@ def test_first_call_need_not_be_recorded(desk, seats, listed):
 
     assert "The date of the first call is not recorded." in minutes
     assert "(second call)" in minutes
+
+
+def test_search_names_the_call(client, seats):
+    meeting = hold(seats, 3, call=2, state="published")
+    build.agenda_item(meeting, title="Exhibition")
+    refresh_entries()
+
+    assert "(second call)" in client.get("/en/search/?q=Exhibition").text
 
 
 def test_signed_minutes_keep_their_sentences(seats, staff, monkeypatch):
