@@ -145,8 +145,8 @@ def has_rejoined(firm: Firm) -> bool:
 def correct_rejoining_date(*, firm: Firm, rejoined_on: dt.date, by: User, why: str) -> list[str]:
     """Move the last return, without a message. Returns what else that changed."""
     firm = _lock(firm, by, why)
-    gap = firm.gaps.last()
-    _require(gap and has_rejoined(firm))
+    _require(has_rejoined(firm) and firm.gaps.exists())
+    gap = firm.gaps.latest("left_on", "pk")
     old = gap.rejoined_on
     if rejoined_on == old:
         raise ValidationError({"rejoined_on": _("This is the date already on record.")})
