@@ -6,6 +6,7 @@ from decimal import Decimal
 import jsonschema
 import pytest
 from django.db import DatabaseError
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from actionplans.domain.indicators.indicator_results import Result
@@ -16,6 +17,7 @@ from council.models import ProgramYear
 from editions.documents.interim.reading import state_document
 from editions.domain.document.schemas import schema_14
 from editions.domain.headlines import indicator_note, indicator_result
+from handover.models import Criterion
 from persian.jalali import today
 from tests.members import build_firms
 from tests.reports.build_results import members
@@ -224,4 +226,10 @@ def test_exact_count_is_proposed_as_a_new_reading(clerk, course, reading):
 @pytest.mark.parametrize("mark", ["is_minimum", "is_automatic"])
 def test_stored_mark_never_changes(reading, mark):
     with pytest.raises(DatabaseError, match="append-only"):
-        IndicatorReading.objects.update(**{mark: False})
+        QuerySet(IndicatorReading).update(**{mark: False})
+
+
+def test_handover_count_is_a_minimum(course):
+    Criterion.objects.create(key="reach", order=1, text="پوشش", weight=100, must_have=False, counted="cluster-reach")
+
+    assert Criterion.objects.with_counts(today()).get().count_is_minimum

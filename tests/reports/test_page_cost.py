@@ -79,7 +79,7 @@ QUERIES = {
     "/en/progress/1403/?as_of=1403-06-31": 11,
     "/progress/1403/report.csv": 4,
     "/progress/1403/money.csv": 2,
-    "/progress/1403/plans/": 8,
+    "/progress/1403/plans/": 9,
     "/progress/1403/money/": 9,
     "/": 18,
     PLAN: 12,

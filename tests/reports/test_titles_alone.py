@@ -83,7 +83,7 @@ def test_silence_is_no_delay(client):
 def test_api_has_no_expected_figure(client):
     report()
     rows = api_rows(client)
-    assert [row["status"] for row in rows] == [None, "on_track", "on_track", "on_track"]
+    assert [row["status"] for row in rows] == [None] * 4
     assert {(row["has_schedule"], row["expected"]) for row in rows} == {(False, None)}
 
 

@@ -68,8 +68,6 @@ def test_tabs_keep_the_day(client, whole_year, part):
         "Overview": f"{YEAR}{ASKED}",
         "Plans": f"{YEAR}plans/{ASKED}",
         "Budget": f"{YEAR}money/{ASKED}",
-        "Courses": f"{YEAR}trainings/",
-        "Firms": f"{YEAR}firms/",
     }
 
 

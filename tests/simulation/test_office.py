@@ -4,6 +4,7 @@ from contextlib import closing
 
 import pytest
 
+from tests.simulation.office.certificates import Certificates
 from tests.simulation.office.dues import MOST_REMINDERS, Dues
 from tests.simulation.office.hires import Hires
 from tests.simulation.office.lists import OldLists
@@ -104,6 +105,14 @@ def test_old_lists(db):
     statistics = simulate(OldLists)
     assert statistics.done.total() == statistics.steps, "Every step is one that the portal must accept."
     assert "a list named three records of one firm" in statistics.reached
+
+
+@pytest.mark.release
+@pytest.mark.simulation
+def test_certificates(db):
+    statistics = simulate(Certificates)
+    assert {"revoke", "reinstate", "replace", "reopen_and_end"} <= set(statistics.done)
+    assert "certificates were issued after a revocation" in statistics.reached
 
 
 @pytest.mark.release

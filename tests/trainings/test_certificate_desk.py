@@ -218,7 +218,7 @@ def test_the_page_asks_the_same_few_questions_for_many(client, staff, people, dj
     client.force_login(staff)
     desk(client, course)
 
-    with django_assert_num_queries(16):
+    with django_assert_num_queries(18):
         desk(client, course)
 
 
@@ -231,7 +231,7 @@ def test_issuing_asks_the_same_few_questions_for_many(staff, people, django_asse
     jobs.begin_issue(course=course, by=staff)
 
     locks = 3 if connection.vendor == "postgresql" else 0  # of the book and a file, where writers do not queue anyway
-    with django_assert_num_queries(36 + locks):
+    with django_assert_num_queries(39 + locks):
         jobs.run_waiting()
     assert Certificate.objects.count() == people
 

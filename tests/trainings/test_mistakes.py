@@ -103,6 +103,7 @@ def test_published_feedback_stays_closed(staff, is_published):
 def test_certified_learner_cannot_withdraw(staff):
     row = certifying.certificate().enrolment
     undo.reopen_course(course=row.course, by=staff, **WHY)
+    Course.objects.update(ends_on=today())
     page = open_page(None, "trainings:mine_open", learner_token(row.learner), withdraw=row.pk)
 
     refused = page.form("enrolment").submit({"do": "withdraw"})
