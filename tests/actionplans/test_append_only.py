@@ -115,4 +115,4 @@ def test_a_verdict_reads_no_other_report_that_waits(supervisor, kind):
         verify(waiting[:1])
 
         assert rows_read() - before <= 2
-    assert model.objects.waiting().count() == 19
+    assert model.objects.filter(is_seen=False).count() == 19
