@@ -176,7 +176,7 @@ def test_enrolling_again_uses_what_the_same_payer_has_paid(firm, course, paid):
 
 def test_a_payment_survives_an_import_of_its_learner_and_the_undoing_of_it(staff, firm, course, paid):
     course = places.withdraw(enrolment=paid).course
-    (imported,) = batches.write(course, [(paid.learner, firm)], door="import", by=staff, now=timezone.now())
+    (imported,) = batches.write(course, [(paid.learner, {"firm": firm})], door="import", by=staff, now=timezone.now())
     assert (imported.agreed_fee, account(imported).balance) == (900_000, 0)
 
     undo, batch = UndoEnrolments(course), ImportBatch(created=[imported.pk])

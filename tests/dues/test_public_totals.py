@@ -52,7 +52,7 @@ def received(client, income):
     def read():
         clock.jobs()["publish dues totals"]()
         shown = amount(r"Received</dt>\s*<dd>\D*([\d,]+)", "/en/dues/")
-        assert amount(r"Dues received, in rials: \D*([\d,]+)", "/en/handover/") == shown
+        assert amount(r"Dues received, in rials:\D*([\d,]+)", "/en/handover/") == shown
         assert evidence(EARLY, today()) == shown
         return shown
 
