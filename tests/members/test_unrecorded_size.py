@@ -146,6 +146,7 @@ def test_earlier_releases_answer_is_ignored(office):
     wizard = Wizard(office, "firms", [["Company"], ["Looms"]])
     ImportJob.objects.update(state="checking", claimed_at=None, answers={"values": {"size": "micro"}})
     imports.run_waiting()
+    wizard.show(office.get(wizard.address))
 
     wizard.write()
 

@@ -16,6 +16,7 @@ from members.services import imports
 from persian.jalali import to_jalali
 from tests.actionplans import build_money
 from tests.members import build_firms
+from tests.simulation.browser import with_outside_controls
 from tests.spreadsheets.workbooks import Page, as_xlsx
 from tests.support import build
 from tests.support.first_rows import reset_sequence
@@ -92,7 +93,8 @@ class Wizard:
         return [str(text) for text in getattr(self.page.context["checked"], section) if str(text) in self.text()]
 
     def form(self, act):
-        return next(iter(self.document.xpath(f"//form[.//button[@name='act'][@value='{act}']]")), None)
+        forms = map(with_outside_controls, self.document.xpath("//form"))
+        return next((form for form in forms if form.xpath(f".//button[@name='act'][@value='{act}']")), None)
 
     @property
     def questions(self):
