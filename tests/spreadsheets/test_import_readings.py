@@ -72,7 +72,7 @@ def test_two_values_for_a_day_are_refused(send):
 
 def test_open_data_comes_back_unasked(desk, send):
     for value in (30, 40):
-        send([TRAINED, value]).write()
+        settle(send([TRAINED, value]), corrected="record").write()
     wizard = Wizard(desk, "readings", desk.get("/open-data/readings.csv").getvalue(), "readings.csv")
     assert wizard.page.context["is_good"]
     assert wizard.page.context["is_empty"]
@@ -85,7 +85,7 @@ def test_repeated_row_counts_once(send):
 
 def test_right_value_corrects_a_mistake(send):
     for value in (30, 40, 30):
-        send([TRAINED, value]).write()
+        settle(send([TRAINED, value]), corrected="record").write()
     assert IndicatorReading.objects.counting().first().value == 30
     assert send([TRAINED, 30]).checked.rows == []
 
