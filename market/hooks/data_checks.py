@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from django.db.models import Exists, F, OuterRef, Q, Subquery
+from django.db.models.functions import TruncDate
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -36,9 +37,10 @@ def won_by_former_members() -> Iterator[Finding]:
     gaps = MembershipGap.objects.filter(firm=OuterRef("firm"), left_on__lt=day, rejoined_on__gt=day)
     had_left = Q(firm__left_on__lt=F("need__decided_on")) | Exists(gaps)
     # The audit log says when a step was entered, and staff may have dated it earlier.
-    suspensions = FirmReview.objects.filter(firm=OuterRef("firm"), act=FirmReview.Act.SUSPENDED, effective_on__lt=day)
+    is_redated = Exists(FirmReview.objects.filter(firm=OuterRef("firm"), effective_on__lt=TruncDate("at")))
     was_active = Exists(Firm.objects.filter(active_on(day), pk=OuterRef("firm")))
-    was_inactive = (Q(membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT]) | Exists(suspensions)) & ~was_active
+    is_logged_as_inactive = Q(membership__in=[Firm.State.SUSPENDED, Firm.State.LEFT])
+    was_inactive = (is_redated & ~was_active) | (~is_redated & is_logged_as_inactive)
     for bid in won.filter(had_left | was_inactive).select_related("need"):
         yield finding_about(bid.need, problem)
 

@@ -8,6 +8,7 @@ from filing.data_checks import open_findings
 from market.services.needs import decide_need
 from members.services.corrections import correct_leaving_date
 from members.services.leaving import leave_cluster
+from members.services.suspension import resume_firm, suspend_firm
 from persian.jalali import today
 from tests.market import build_needs
 from tests.members import build_firms
@@ -31,3 +32,17 @@ def test_winner_left_since(cluster, staff, chosen):
     assert open_findings(CHECK) == []
     correct_leaving_date(firm=firm, left_on=today() - 3 * DAY, why="Misread", by=staff)
     assert len(open_findings(CHECK)) == 1
+
+
+def test_review_follows_suspension_dates(cluster, staff):
+    firm = build_firms.firm(active_since=build_firms.LONG_AGO)
+    need = build_needs.need()
+    bid = build_needs.answer(need, firm)
+    build_needs.past(need, days=9)
+    decide_need(need=need, outcome="local", winner=bid.pk, why="Cheap", decided_on=today() - 2 * DAY, by=staff)
+
+    suspend_firm(firm=firm, by=staff, reason="Debts", suspended_on=today() - 5 * DAY)
+    assert len(open_findings(CHECK)) == 1
+
+    resume_firm(firm=firm, by=staff, reason="Paid", lifted_on=today() - 3 * DAY)
+    assert open_findings(CHECK) == []
