@@ -138,6 +138,19 @@ def test_stored_answer_is_not_reused_for_another_name(staff_client, second):
     assert "Choose an answer to continue." in page.text
 
 
+@pytest.mark.parametrize(("name", "people"), [(f"دکتر {NAME}", 1), (f"{NAME} دزفولی", 1), ("علی رضایی", 2)])
+def test_corrected_name_adds_no_voter(staff_client, first, name, people):
+    submit_form(staff_client, seat_url(build.seat(NAME)), {"person": name}).accepted()
+
+    assert count_people() == people
+
+
+def test_namesake_keeps_his_name(staff_client, first, second):
+    submit_form(staff_client, seat_url(second), {"person": f"دکتر {NAME}"}).accepted()
+
+    assert Seat.objects.get(pk=first.pk).person == NAME
+
+
 def test_stale_form_keeps_the_answer(staff, staff_client, first):
     stored = build.seat(NAME)
     stale = Browser(staff, lambda: None).open(seat_url(first)).form("person")
