@@ -266,7 +266,8 @@ def test_an_entry_closes_it_too(facilitator):
 def test_what_could_close_it_is_offered_first_and_the_rest_says_what_it_lacks():
     row, plan = make.addressed()
     good_entry, good_reading = make.entry(plan), make.reading(plan)
-    make.entry(plan, verified=False)
+    make.entry(plan, verified=False, as_of=dt.date(2024, 5, 31))
+    make.entry(plan, verified=False)  # the next one replaces it, so it is not offered
     make.entry(plan, evidence=False)
     make.reading(plan, as_of=dt.date(2024, 5, 31))
     make.give_back(make.reading(plan))

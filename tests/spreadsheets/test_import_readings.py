@@ -72,7 +72,7 @@ def test_two_values_for_a_day_are_refused(send):
 
 def test_open_data_comes_back_unasked(desk, send):
     for value in (30, 40):
-        settle(send([TRAINED, value]), corrected="record").write()
+        send([TRAINED, value]).write()
     wizard = Wizard(desk, "readings", desk.get("/open-data/readings.csv").getvalue(), "readings.csv")
     assert wizard.page.context["is_good"]
     assert wizard.page.context["is_empty"]
