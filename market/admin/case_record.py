@@ -88,8 +88,8 @@ class CountForm(ActForm):
 
     def __init__(self, *, case: ProcurementCase, **kwargs: Any) -> None:
         super().__init__(case=case, **kwargs)
-        if counted := sorted(services.look_alikes(case).values_list("pk", flat=True)):
-            bind_tick(self, "is_other", counted)
+        if others := list(services.look_alikes(case).values_list("pk", "state")):
+            bind_tick(self, "is_other", others)
         else:
             del self.fields["is_other"]
 

@@ -156,6 +156,18 @@ def test_zero_is_confirmed_with_the_same_scan(year, staff_client):
     assert [finding.key for finding in weightless()] == [str(second.pk)]
 
 
+def test_tick_covers_only_the_shown_zeros(year, staff_client):
+    _first, second, _third = drafts(year, None, None, 0)
+    page = submit_form(staff_client, PAPER, {"decided_on": "1403/02/26", "number": "1", "scan": scan()})
+    second.weight = 0
+    second.is_weight_blank = False
+    second.save()
+
+    again = page.form("zero_weights").submit({"zero_weights": "on"})
+
+    assert "zero_weights" in again.response.context["form"].errors
+
+
 def test_funder_is_added_in_place(year, staff_client):
     for plan in drafts(year, None, None):
         editing.edit(staff_client, plan, budget__0__institution_new="Bank", budget__0__pledged="500")

@@ -6,9 +6,11 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import IntegrityError, transaction
+from lxml import html
 
 from filing.models import StateChange
 from filing.uploads import store_file
+from market.admin.case_record import CountForm
 from market.models import ProcurementCase
 from market.services.cases import (
     add_evidence,
@@ -233,6 +235,16 @@ def test_the_same_need_counts_twice_only_when_somebody_says_it_is_another(staff)
 
     assert count_case(case=twin, by=staff, seen=twin.row_version, is_other=True).state == "counted"
     assert count_case(case=free, by=staff, seen=free.row_version).state == "counted"
+
+
+def test_tick_covers_only_the_shown_cases(staff):
+    counted(build_cases.case(need_number="1103"), staff)
+    second, third = (checked(build_cases.case(need_number="1103"), staff) for _report in range(2))
+    [tick] = html.fromstring(str(CountForm(case=third)["is_other"])).xpath("//@value")
+    assert CountForm(case=third, data={"is_other": tick})["is_other"].value()
+
+    count_case(case=second, by=staff, seen=second.row_version, is_other=True)
+    assert not CountForm(case=third, data={"is_other": tick})["is_other"].value()
 
 
 def test_who_counts_a_case_holds_every_report_of_the_purchase_in_one_order(monkeypatch, staff):
