@@ -10,16 +10,9 @@ class EditionsConfig(AppConfig):
         from accounts.registries import waiting
         from council.registries import effects, generated_papers, subjects, table_words
         from council.registries.panels import decision_panels, proposal_panels
-        from editions.hooks import (
-            compared,
-            delay_reasons,
-            kinds,
-            named_records,
-            plan_document,
-            static_copy,
-            year_editions,
-        )
+        from editions.hooks import compared, kinds, named_records, plan_document, static_copy, year_editions
         from editions.hooks.checks import OUTDATED
+        from editions.hooks.delay_reasons import published_reasons
         from editions.hooks.subjects import describe_editions, has_outdated_text, move_editions, was_linked
         from editions.models import EditionFile
         from editions.services import freezing_jobs, publishing
@@ -57,7 +50,7 @@ class EditionsConfig(AppConfig):
         register_count("editions_published", year_editions.published)
         year_notices.register(year_editions.notice)
         year_notices.register_files(views.files_of_day)
-        year_notices.register_reasons(delay_reasons.published_reasons)
+        year_notices.register_reasons(published_reasons)
         year_notices.register_files(plan_document.downloads)
         decision_panels.register(15, plan_document.decision_panel)
         generated_papers.register(plan_document.PROPOSED_PLANS)

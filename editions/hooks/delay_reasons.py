@@ -40,7 +40,7 @@ def withheld_texts(year: ProgramYear) -> dict[str, str]:
     """The notice for each text that is withheld today. A note may quote one."""
     reports = ProgressEntry.objects.filter(activity__plan__year=year).exclude(obstacle="", corrective_action="")
     withheld = Withheld()
-    notices = {}
+    notices: dict[str, str] = {}
     for report in reports.values("pk", *TEXTS):
         if notice := withheld.text_notice(ProgressEntry, report["pk"]):
             notices |= {report[name]: notice for name in TEXTS if report[name]}

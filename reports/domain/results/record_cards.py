@@ -1,6 +1,7 @@
 """The findings from the cluster's own records: firms reached, people trained and public purchases."""
 
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from core.charts.trends import ROOMY, Period, Series
 from market.domain.cases.counts import finished_years
@@ -51,9 +52,17 @@ def training_card(results: Results) -> Card | None:
     before = next((one.trained for one in rows if one.year == row.year - 1), None)
     facts = {"count": number(row.trained), "year": year_name(row.year)}
     if row.is_running:
-        heading = _("%(count)s people have been trained so far in %(year)s") % facts
+        text = ngettext(
+            "%(count)s person has been trained so far in %(year)s",
+            "%(count)s people have been trained so far in %(year)s",
+            row.trained or 0,
+        )
+        heading = text % facts
     elif (growth := change(before, row.trained)) is None:
-        heading = _("%(count)s people were trained in %(year)s") % facts
+        text = ngettext(
+            "%(count)s person was trained in %(year)s", "%(count)s people were trained in %(year)s", row.trained or 0
+        )
+        heading = text % facts
     else:
         heading = _("The number of people trained %(moved)s in %(year)s") % (facts | {"moved": moved(growth)})
     chart = Chart(
