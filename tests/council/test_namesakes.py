@@ -8,7 +8,7 @@ from django.urls import reverse
 from council import services
 from council.domain.calling.guests import guests_of
 from council.domain.electorate import people_of, quorum_of
-from council.models import BallotPaper, Seat, SeatElection, Vote
+from council.models import BallotPaper, Interest, Seat, SeatElection, Vote
 from persian.jalali import format_day, today, year_of
 from tests.council.build_council import held_meeting, proposal
 from tests.council.editing import board
@@ -228,6 +228,16 @@ def test_alternate_with_a_members_name(desk, first, namesake, present):
     assert quorum_of(meeting).present == present
     assert page.context["board"].quorum.present == present
     assert ("data-alternate" in page.text) == (present == 2)
+
+
+def test_interest_on_an_ended_second_seat_is_noticed(desk, first):
+    other = build.seat(NAME)
+    meeting = held_meeting([first, other, build.seat()])
+    decision = services.adopt_decision(decision=proposal(meeting), by=None)
+    Seat.objects.filter(pk=other.pk).update(valid_to=meeting.held_on - dt.timedelta(days=1))
+    Interest.objects.create(agenda_item=decision.agenda_item, attendance=other.attendances.get())
+
+    assert "is now recorded as having an interest" in desk.get(board(meeting)).text
 
 
 def test_import_asks_about_a_second_row(staff_client):
