@@ -3,7 +3,9 @@
 import pytest
 
 from market.services.proofs import ready_to_close
+from persian.jalali import today
 from tests.market import build_findings as make
+from tests.reports.build_year import evidence
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
@@ -20,3 +22,13 @@ def test_waiting_reports_must_agree(waiting, is_ready):
     build.reading(reading.indicator, waiting, reading.as_of)
 
     assert set(ready_to_close()) == ({by_activity, by_reading} if is_ready else set())
+
+
+@pytest.mark.parametrize("is_minimum", [False, True])
+def test_minimum_proves_no_upper_limit(is_minimum):
+    finding, plan = make.addressed()
+    indicator = build.indicator(plan, direction="down")
+    reading = build.reading(indicator, 5, today(), verified=5, is_minimum=is_minimum)
+    evidence(None, build.user(), reading=reading)
+
+    assert (finding in ready_to_close()) != is_minimum

@@ -201,6 +201,18 @@ def test_reading_keeps_the_mark(client, course, reading):
     assert "at least 1 reported, not verified" in words_at(client, plan_page)
     assert "at least 1" in words_at(client, f"{plan_page}history/")
     assert client.get("/api/v1/readings?year=1403").json()["rows"][-1]["is_minimum"]
+    assert reading.note.endswith("(at least)")
+    assert words_at(client, COURSES).count("at least 1") == 1
+
+
+def test_supervisors_own_figure_is_exact(client, course, reading):
+    course.enrolments.update(is_non_member=True)
+    Verification.objects.create(reading=reading, verdict="verified", value=2, reason="Counted", by=build.user())
+
+    plan = next(row for row in read_document()["plans"] if row["number"] == course.plan.number)
+
+    assert indicator_result(plan["indicators"][0], plan).is_missed
+    assert "at least 2" not in words_at(client, COURSES)
 
 
 def test_report_gives_a_minimum_no_verdict(course, reading):
