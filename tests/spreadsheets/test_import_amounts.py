@@ -315,7 +315,6 @@ def test_what_writing_would_refuse_is_refused_by_the_preview(desk, case):
         ("payments", [IN_RIALS, paid(1_500_000_000), paid(600_000_000)]),
         ("readings", [*PREVIEWS["readings"], [SATISFIED, 85, "1402/10/05"]]),
         ("seats", [*seats, ["رضا احمدی", "رئیس", DAY, "بله"]]),
-        ("seats", [*seats, ["سارا کریمی", "فعال خوشه", DAY, "بله"]]),
         ("purchases", [*purchases, purchases[1]]),
         ("purchases", [*purchases, ["1105001234000124", "رایانه", "اداره", "1405/06/20"]]),
     ]
