@@ -54,9 +54,18 @@ def test_pages_give_half_hours(client, desk, facilitator, ends_at, shown, whole)
 def test_only_summed_hours_follow_the_sessions(desk, typed, hours):
     course = add_course(desk, "13:00", hours=typed)
 
-    submit_form(desk, f"/en{page(course)}", {"sessions-0-ends_at": "11:00"})
+    saved = submit_form(desk, f"/en{page(course)}", {"sessions-0-ends_at": "11:00"})
 
     assert Course.objects.get().stated_hours == hours
+    assert ("and are now 2" in saved.text) == (not typed)
+
+
+def test_hours_typed_with_the_change_stay(desk):
+    course = add_course(desk, "13:00", hours="10")
+
+    submit_form(desk, f"/en{page(course)}", {"sessions-0-ends_at": "11:00", "hours": "4"})
+
+    assert Course.objects.get().hours == 4
 
 
 def test_new_certificate_gives_half_hours(client):
