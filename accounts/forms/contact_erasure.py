@@ -31,7 +31,6 @@ class ContactErasureForm(forms.Form):
         self.stored = {choice_for(detail): detail for detail in labels}
         field: Any = self.fields["details"]
         field.choices = [(choice_for(detail), label) for detail, label in labels.items()]
-        field.empty_hint = _("No contact details are stored, apart from those of accounts.")
         field.initial = [choice_for(detail) for detail in ticked]
 
     def clean_details(self) -> set[str]:

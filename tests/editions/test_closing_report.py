@@ -110,7 +110,7 @@ def test_an_annual_report_holds_and_shows_the_results(client, edition):
     }
     page = client.get("/en/progress/1403/editions/1/").text
     assert all(
-        text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-13")
+        text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-14")
     )
     assert client.get("/progress/editions/schema-14.json").json() == LATEST.schema
     with translation.override("en"):

@@ -126,7 +126,7 @@ def test_bids_are_compared_by_price_and_choosing_one_fills_in_the_outcome(client
         ("9,000 rials", "Choose : Dear"),
     ]
     form = client.get(dict(table.links())["Choose : Cheap"]).context["outcome"]
-    assert [form.initial[name] for name in ("outcome", "winner", "amount")] == ["local", cheap.pk, 5000]
+    assert [form.initial.get(name) for name in ("outcome", "winner", "amount")] == ["local", cheap.pk, None]
     need.refresh_from_db()
     assert need.state == "closed"
 
