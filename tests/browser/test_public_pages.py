@@ -72,8 +72,6 @@ def test_a_visitor_goes_back_in_time_and_follows_a_figure_without_script(visit, 
     assert "as_of=1403-03-31" in page.url
     assert "آخرین تأیید: ۵ خرداد ۱۴۰۳" in page.locator("#figures").inner_text()
 
-    page.click("#downloads > summary")
-    page.click("#asof > summary")
     page.fill("#as_of", "۱۴۰۳/۰۳/۰۵")
     page.keyboard.press("Enter")
     assert "۹٫۰" in page.inner_text("#headline")

@@ -193,8 +193,6 @@ def test_from_a_council_decision_to_the_public_yearly_page(desks, visit):
     follow_the_figure(visitor)
 
     visitor.goto("/progress/1403/")
-    visitor.click("#downloads > summary")
-    visitor.click("#asof > summary")
     visitor.fill("#as_of", "۱۴۰۳/۰۵/۳۱")
     visitor.locator("#asof button").click()
     visitor.wait_for_url(re.compile("as_of="))

@@ -74,14 +74,14 @@ def test_thirty_bars_stay_apart(visit, year):
 
 def test_tabs_lead_through_the_year(visit, year):
     page = visit(width=360, script=False).page
-    page.goto(f"/en{YEAR}?as_of=1403-06-31")
+    page.goto(f"/en{YEAR}")
 
     visited = []
     for name in ("Plans", "Budget", "Courses", "Firms", "Overview"):
         page.locator(".year-tabs").get_by_role("link", name=name).click()
         visited.append(page.url.partition(YEAR)[2])
 
-    assert visited == ["plans/?as_of=1403-06-31", "money/?as_of=1403-06-31", "trainings/", "firms/", ""]
+    assert visited == ["plans/", "money/", "trainings/", "firms/", ""]
 
 
 def test_folded_figures_are_printed(visit, year, no_horizontal_scroll):

@@ -22,7 +22,7 @@ OWED, VALID, REVOKED = "owed", "valid", "revoked"
 class Certificates(Office):
     """``standing`` says of each enrolment whether its certificate is owed, valid or revoked."""
 
-    history_length = 30
+    history_length = 40
     seeds = (1, 2)
 
     def set_up(self):
@@ -46,8 +46,7 @@ class Certificates(Office):
 
     @action(weight=3)
     def issue_all(self):
-        clerk = self.browser(self.facilitator).client
-        clerk.post(url("admin:trainings_course_certificates", self.course.pk))
+        self.browser(self.facilitator).post(url("admin:trainings_course_certificates", self.course.pk)).accepted()
         jobs.run_waiting()
         if REVOKED in self.standing.values():
             self.reach("certificates were issued after a revocation")
@@ -59,17 +58,17 @@ class Certificates(Office):
         self.certificate_page("revoke", row.certificates.valid().get()).form("why").submit(WHY).accepted()
         self.standing[row] = REVOKED
 
-    @action(weight=1)
+    @action(weight=4)
     def reinstate(self):
         row = self.pick_one(REVOKED)
         self.certificate_page("reinstate", row.certificates.latest("pk")).form("why").submit(WHY).accepted()
         self.standing[row] = VALID
 
-    @action(weight=1)
+    @action(weight=4)
     def replace(self):
         row = self.pick_one(REVOKED)
         revoked = row.certificates.latest("pk")
-        self.browser(self.secretary).client.post(url("admin:trainings_certificate_replace", revoked.pk))
+        self.browser(self.secretary).post(url("admin:trainings_certificate_replace", revoked.pk)).accepted()
         self.standing[row] = VALID
 
     @action(weight=2)
