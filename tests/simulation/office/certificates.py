@@ -5,8 +5,9 @@ import zipfile
 
 from django.core.files.storage import default_storage
 
-from tests.simulation.machine import action, invariant
-from tests.simulation.office.base import Office, url
+from tests.conftest import make_person
+from tests.simulation.machine import Simulation, action, invariant
+from tests.simulation.office.base import url
 from tests.trainings import build_trainings
 from trainings.hooks.queues import certificates_owed
 from trainings.models import Certificate
@@ -19,14 +20,17 @@ WHY = {"why": "The office says so"}
 OWED, VALID, REVOKED = "owed", "valid", "revoked"
 
 
-class Certificates(Office):
+class Certificates(Simulation):
     """``standing`` says of each enrolment whether its certificate is owed, valid or revoked."""
 
+    language = "en"
+    follow_ups = {"revoke": ("issue_all", "reopen_and_end", "correct_a_result_and_back")}
     history_length = 40
     seeds = (1, 2)
 
     def set_up(self):
-        super().set_up()
+        self.secretary = make_person("staff")
+        self.facilitator = make_person("facilitator")
         self.course = build_trainings.course(days=(-1,))
         learners = [build_trainings.learner(self.unique("Learner")) for _number in range(4)]
         rows = [places.enrol(course=self.course, learner=learner, door="staff") for learner in learners]
@@ -40,6 +44,9 @@ class Certificates(Office):
         rows = [row for row, now in self.standing.items() if now == standing]
         self.require(rows)
         return self.pick(rows)
+
+    def staff_page(self, name, *args):
+        return self.browser(self.secretary).open(url(name, *args))
 
     def certificate_page(self, step, certificate):
         return self.staff_page(f"admin:trainings_certificate_{step}", certificate.pk)
@@ -58,13 +65,13 @@ class Certificates(Office):
         self.certificate_page("revoke", row.certificates.valid().get()).form("why").submit(WHY).accepted()
         self.standing[row] = REVOKED
 
-    @action(weight=4)
+    @action(weight=2)
     def reinstate(self):
         row = self.pick_one(REVOKED)
         self.certificate_page("reinstate", row.certificates.latest("pk")).form("why").submit(WHY).accepted()
         self.standing[row] = VALID
 
-    @action(weight=4)
+    @action(weight=2)
     def replace(self):
         row = self.pick_one(REVOKED)
         revoked = row.certificates.latest("pk")
