@@ -148,7 +148,6 @@ def test_member_page_offers_next_step(get):
     page = get(f"{firm(confirmed_until=EXPIRED, is_listed=False).pk}/change/")
     assert texts(page, "//main//*[@class='btn primary']") == ["Confirm the details"]
     assert texts(page, "//main//*[@class='deletelink']") == [
-        "Erase a contact’s data",
         "Suspend membership",
         "End membership",
         "Delete: entered by mistake",
