@@ -59,7 +59,7 @@ def download_backup(*, name: str, by: User) -> BinaryIO:
 
 
 def recent_download() -> dt.datetime | None:
-    """When the newest downloaded backup was made, if that is recent. The day of the download does not count."""
+    """When the newest backup that was asked for was made, if that is recent. Only the browser knows if it arrived."""
     values = read_record(DOWNLOADED)
     made = dt.datetime.fromtimestamp(values[0], dt.UTC) if values else None
     return made if made and is_recent(made) else None
