@@ -4,7 +4,7 @@ They run in every ``manage.py`` command that checks, and in ``wsgi.py``, so that
 """
 
 import re
-from urllib.parse import SplitResult, urlsplit
+from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.core.checks import Error, register, run_checks
@@ -12,7 +12,7 @@ from django.core.checks import Warning as Advice
 from django.core.exceptions import ImproperlyConfigured
 from django.utils.module_loading import import_string
 
-from core.mail_settings import ESCAPES
+from core.service_urls import split_service_url
 from ops.backups.encryption import SHORTEST_KEY
 from post.channels import NO_GATEWAY, can_send_sms, sender_address
 
@@ -119,24 +119,16 @@ def returns_are_read(app_configs, **kwargs):
     if not settings.RETURNS_URL:
         return []
     message = "RETURNS_URL is not a valid mailbox URL."
-    hint = f"Use {' or '.join(BOXES)}://name:password@host/folder, or leave it empty. {ESCAPES}"
+    hint = f"Use {' or '.join(BOXES)}://name:password@host/folder, or leave it empty."
+    error = Error(message, hint=hint, id="portal.E006")
+    if settings.RETURNS_URL.strip().partition("://")[0].lower() not in BOXES:
+        return [error]
     try:
-        url = urlsplit(settings.RETURNS_URL)
-    except ValueError:
-        url = urlsplit("")
-    if url.scheme not in BOXES or not url.hostname:
-        return [Error(message, hint=hint, id="portal.E006")]
-    # Only advice, because a portal that runs without reading its bounces must still start.
-    return [] if has_readable_port(url) else [Advice(message, hint=hint, id="portal.W007")]
-
-
-def has_readable_port(url: SplitResult) -> bool:
-    """With a # in the password, its first part is read as the port."""
-    try:
-        _port = url.port
-    except ValueError:
-        return False
-    return True
+        server = split_service_url(settings.RETURNS_URL).server
+        _port = server.port
+    except ValueError:  # only advice, because a portal that runs without reading its bounces must still start
+        return [Advice(message, hint=hint, id="portal.W007")]
+    return [] if server.hostname else [error]
 
 
 @register(TAG)

@@ -11,11 +11,12 @@ import ssl
 from collections.abc import Iterator
 from email.message import Message as Mail
 from typing import Any
-from urllib.parse import SplitResult, unquote, urlsplit
+from urllib.parse import unquote
 
 from django.conf import settings
 from django.core.cache import cache
 
+from core.service_urls import ServiceUrl, split_service_url
 from post.delivery import came_back
 from post.models import Message
 from post.tasks import heartbeat
@@ -33,7 +34,7 @@ def look_now_and_then() -> None:
 
 def read_returns() -> int:
     """Record new bounces and return their number. Other mail is left alone."""
-    url = urlsplit(settings.RETURNS_URL)
+    url = split_service_url(settings.RETURNS_URL)
     found = 0
     for report in BOXES[url.scheme](url):
         heartbeat.move()
@@ -92,19 +93,19 @@ def text_of(mail: Mail, name: str) -> str:
 
 
 # The mailbox -----------------------------------------------------------------
-def imap_reports(url: SplitResult) -> Iterator[bytes]:
+def imap_reports(url: ServiceUrl) -> Iterator[bytes]:
     """Yield unread reports, marking each as read when the next is requested."""
     import imaplib  # noqa: PLC0415  (the worker's only)
 
-    host: str = url.hostname or ""
+    host: str = url.server.hostname or ""
     box: imaplib.IMAP4
     if url.scheme == "imaps":
-        box = imaplib.IMAP4_SSL(host, url.port or 993, ssl_context=trust(), timeout=settings.SEND_TIMEOUT)
+        box = imaplib.IMAP4_SSL(host, url.server.port or 993, ssl_context=trust(), timeout=settings.SEND_TIMEOUT)
     else:
-        box = imaplib.IMAP4(host, url.port or 143, timeout=settings.SEND_TIMEOUT)
+        box = imaplib.IMAP4(host, url.server.port or 143, timeout=settings.SEND_TIMEOUT)
     with box:
-        box.login(unquote(url.username or ""), unquote(url.password or ""))
-        answer, told = box.select(unquote(url.path.strip("/")) or "INBOX")
+        box.login(url.user, url.password)
+        answer, told = box.select(unquote(url.server.path.strip("/")) or "INBOX")
         if answer != "OK":
             raise imaplib.IMAP4.error(f"the folder of RETURNS_URL cannot be opened: {told[0]!r}")
         _answer, found = box.uid("SEARCH", "UNSEEN", "HEADER", "Content-Type", "delivery-status")
@@ -114,17 +115,17 @@ def imap_reports(url: SplitResult) -> Iterator[bytes]:
             box.uid("STORE", uid.decode(), "+FLAGS", r"(\Seen)")
 
 
-def pop_reports(url: SplitResult) -> Iterator[bytes]:
+def pop_reports(url: ServiceUrl) -> Iterator[bytes]:
     """The newest delivery reports about our messages. POP knows no «read», so they are deleted; all else stays."""
-    host: str = url.hostname or ""
+    host: str = url.server.hostname or ""
     box: poplib.POP3
     if url.scheme == "pop3s":
-        box = poplib.POP3_SSL(host, url.port or 995, context=trust(), timeout=settings.SEND_TIMEOUT)
+        box = poplib.POP3_SSL(host, url.server.port or 995, context=trust(), timeout=settings.SEND_TIMEOUT)
     else:
-        box = poplib.POP3(host, url.port or 110, timeout=settings.SEND_TIMEOUT)
+        box = poplib.POP3(host, url.server.port or 110, timeout=settings.SEND_TIMEOUT)
     try:
-        box.user(unquote(url.username or ""))
-        box.pass_(unquote(url.password or ""))
+        box.user(url.user)
+        box.pass_(url.password)
         count = box.stat()[0]
         for number in range(count, max(0, count - AT_ONCE), -1):
             head = email.message_from_bytes(b"\r\n".join(box.top(number, 0)[1]))

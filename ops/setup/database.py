@@ -10,11 +10,12 @@ from urllib.parse import quote
 
 import psycopg
 from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
 from django.db.backends.postgresql.base import DatabaseWrapper as Postgres
 from django.db.backends.sqlite3.base import DatabaseWrapper as Sqlite
 from django.utils.translation import gettext as _
-from environ import Env
 
+from core.service_urls import read_database_url
 from core.system import remove_file
 from ops.setup import Problem
 from persian.digits import localised
@@ -50,7 +51,7 @@ def try_database(url: str) -> Found:
     """Test the database; an empty URL means the default SQLite file. Raises Problem."""
     if url and not url.startswith("sqlite"):
         return try_postgres(url)
-    return try_sqlite(Path(Env.db_url_config(url)["NAME"] if url else settings.DATABASES["default"]["NAME"]))
+    return try_sqlite(Path(read_database_url(url)["NAME"] if url else settings.DATABASES["default"]["NAME"]))
 
 
 def try_sqlite(path: Path) -> Found:
@@ -72,7 +73,11 @@ def try_sqlite(path: Path) -> Found:
 
 
 def try_postgres(url: str) -> Found:
-    config = Env.db_url_config(url)
+    try:
+        config = read_database_url(url)
+    except ImproperlyConfigured:
+        words = _("Enter the database’s address in this form: %(example)s")
+        raise Problem(words % {"example": "postgres://name:password@host:5432/database"}) from None
     names = {"NAME": "dbname", "USER": "user", "PASSWORD": "password", "HOST": "host", "PORT": "port"}
     options = {ours: config[theirs] for theirs, ours in names.items() if config.get(theirs)}
     options |= {"connect_timeout": ANSWER_WITHIN} | config.get("OPTIONS", {})

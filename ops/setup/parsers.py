@@ -23,7 +23,7 @@ HOST = re.compile(r"(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z][a-
 LOCAL = ("localhost", "127.0.0.1", "[::1]")
 HIGHEST_PORT = 65535
 GATEWAYS = {"kavenegar": "post.gateways.Kavenegar", "melipayamak": "post.gateways.Melipayamak"}
-DATABASE = re.compile(r"(postgres|postgresql|psql|pgsql|sqlite)://\S+", re.IGNORECASE)
+DATABASE = re.compile(r"(postgres|postgresql|psql|pgsql|sqlite)://.+", re.IGNORECASE)
 
 
 def read_site(text: str) -> str:
@@ -70,7 +70,7 @@ def read_port(text: str) -> str:
 
 def read_database(text: str) -> str:
     """``sqlite``, ``postgresql``, or a full URL as in ``DATABASE_URL``."""
-    typed = normalise(text, one_line=True)
+    typed = read_key(text)  # not normalised, which would change the letters of a password
     if DATABASE.fullmatch(typed):
         return typed
     kind = {"1": "sqlite", "2": "postgresql", "sqlite": "sqlite", "postgres": "postgresql", "postgresql": "postgresql"}

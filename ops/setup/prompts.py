@@ -11,12 +11,13 @@ from typing import Any
 from django.contrib.auth.hashers import check_password
 from django.utils.translation import gettext as _
 
+from core.service_urls import HIDDEN
 from core.system import remove_file
 from ops.backups.folders import give_name, private_file
 from ops.setup import NOT_WORKING, WRONG_ANSWER, Problem, Stop
 from ops.setup.parsers import read_key
 from ops.setup.questions import QUESTIONS, Question
-from ops.setup.settings_file import HIDDEN, without_password
+from ops.setup.settings_file import without_password
 from persian.contacts import plain
 from persian.digits import localised
 

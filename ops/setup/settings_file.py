@@ -11,30 +11,34 @@ from django.utils import timezone
 
 from core.env_file import read_text, values_in, with_values
 from core.mail_settings import NO_SENDER, read_mail_url
+from core.service_urls import HIDDEN, mask_service_url
 from ops.backups.folders import private_file
 from ops.backups.settings_file import write_settings
 from ops.setup.mail import SCHEMES
 from ops.setup.parsers import GATEWAYS
 
 SECRET = re.compile(r"KEY|PASSWORD|TOKEN|SECRET|FALLBACKS")
-LOGIN = re.compile(r"(?<=://)([^:/@]*):[^@]*@")
+SERVICE_URLS = {"DATABASE_URL", "EMAIL_URL", "WATCH_EMAIL_URL", "RETURNS_URL"}
 WEB_LOGIN = re.compile(r"(?<=://).*@")
-HIDDEN = "••••"
 FIRST_LINE = "# See .env.example for what each setting means and for the other available settings.\n"
 
 
 def shown(text: str) -> list[str]:
     """The settings with secrets masked."""
-    return [
-        f"{name}={HIDDEN if value and SECRET.search(name) else without_password(value)}"
-        for name, value in values_in(text).items()
-    ]
+    return [f"{name}={masked(name, value)}" for name, value in values_in(text).items()]
+
+
+def masked(name: str, value: str) -> str:
+    lacks_scheme = name in SERVICE_URLS and "://" not in value
+    is_secret = SECRET.search(name) or lacks_scheme
+    return HIDDEN if value and is_secret else without_password(value)
 
 
 def without_password(address: str) -> str:
     if address.startswith("http"):  # a webhook's user may be a token
         return WEB_LOGIN.sub(f"{HIDDEN}@", address)
-    return LOGIN.sub(rf"\1:{HIDDEN}@", address)
+    is_service = "://" in address and not address.startswith(("sqlite:", "file:"))
+    return mask_service_url(address) if is_service else address
 
 
 def changed(text: str, values: dict[str, str]) -> str:
@@ -79,7 +83,7 @@ def answers_in(values: dict[str, str]) -> dict[str, str]:
 
 def mail_answers(url: str) -> dict[str, str]:
     kinds = {scheme: security for security, scheme in SCHEMES.items()} | {"smtps": "starttls"}
-    scheme = url.partition("://")[0]
+    scheme = url.strip().partition("://")[0].lower()
     if scheme not in kinds:
         return {}
     try:
@@ -90,7 +94,7 @@ def mail_answers(url: str) -> dict[str, str]:
         "mail": "server",
         "mail_server": config["EMAIL_HOST"] or "",
         "mail_port": str(config["EMAIL_PORT"] or ""),
-        "mail_security": kinds[scheme],
+        "mail_security": "tls" if config.get("EMAIL_USE_SSL") else kinds[scheme],
         "mail_user": config["EMAIL_HOST_USER"] or "",
         "mail_password": config["EMAIL_HOST_PASSWORD"] or "",
     }

@@ -107,10 +107,11 @@ def ask_mail(talk: Talk, site: Settings) -> Settings:
 
 
 def mail_server(talk: Talk) -> mail.MailServer:
-    """The port says which encryption is usual there."""
+    """The port says which encryption is usual there. On 465 there is no other."""
     name, _colon, port = talk.ask("mail_server").partition(":")
     port = port or talk.ask("mail_port", mail.PORTS["starttls"])
-    security = talk.ask("mail_security", mail.SECURITY.get(port, "starttls"))
+    usual = mail.SECURITY.get(port, "starttls")
+    security = usual if port == mail.PORTS["tls"] else talk.ask("mail_security", usual)
     user = talk.ask("mail_user")
     return mail.MailServer(name, port, security, user, talk.ask("mail_password") if user else "")
 

@@ -125,3 +125,10 @@ def test_the_clock_looks_where_a_mailbox_is_named_and_not_each_minute(settings, 
     bounces.look_now_and_then()
     bounces.look_now_and_then()
     assert looks == [1]
+
+
+@pytest.mark.parametrize(("kind", "scheme"), [(Imap, "imap"), (Pop, "pop3")])
+def test_password_needs_no_escapes(settings, mails, kind, scheme):
+    with Mailbox(kind, mails) as box:
+        settings.RETURNS_URL = f"{scheme}://portal@localhost:Aa@1/2#@127.0.0.1:{box.port}"
+        assert bounces.read_returns() == 2

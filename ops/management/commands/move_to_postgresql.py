@@ -6,19 +6,20 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Any
 
 import psycopg
 from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import connection
-from environ import Env
 
 from core.command_name import COMMAND
 from core.env_file import read_text, values_in, with_values
 from core.paths import PROGRAM, settings_path
 from core.progress import progress_dots
+from core.service_urls import read_database_url
 from ops.backups import BackupError
 from ops.backups.engine_move import Target, copy_tables
 from ops.backups.postgresql import sees_portal, user_tables
@@ -98,11 +99,16 @@ class Command(BaseCommand):
         self.stdout.write(f"{connection.settings_dict['NAME']} is unchanged. Delete it after the next backup.")
 
 
+def read_target(url: str) -> dict[str, Any]:
+    if url.startswith(("postgres", "psql", "pgsql")):
+        with suppress(ImproperlyConfigured):
+            return read_database_url(url)
+    raise BackupError("Specify the database as postgres://name:password@host:5432/database.")
+
+
 @contextmanager
 def connected(url: str) -> Iterator[Target]:
-    config = Env.db_url_config(url) if url.startswith(("postgres", "psql", "pgsql")) else None
-    if config is None:
-        raise BackupError("Specify the database as postgres://name:password@host:5432/database.")
+    config = read_target(url)
     names = {"dbname": "NAME", "user": "USER", "password": "PASSWORD", "host": "HOST", "port": "PORT"}
     given = {name: config[key] for name, key in names.items() if config.get(key)} | config.get("OPTIONS", {})
     try:
