@@ -1,4 +1,4 @@
-// The state of the cluster on one day (files.py). Figures of a living year: each page says that they are not final.
+// The state of the cluster on one day, or in a period (files.py). Figures of a living year: each page says that they are not final.
 
 #import "blocks.typ": *
 
@@ -15,7 +15,7 @@
   paper: "a4",
   margin: (x: 1.5cm, top: 1.7cm, bottom: 1.7cm),
   background: pdf.artifact(rotate(-35deg, text(size: 80pt, weight: "bold", fill: rgb("#eef2f3"), data.draft))),
-  header: text(size: 8pt, fill: muted)[#data.title #h(1fr) #data.marks.map(sample).join([ ])],
+  header: text(size: 8pt, fill: muted)[#data.title #h(1fr) #data.prepared #h(4pt) #data.marks.map(sample).join([ ])],
   footer: context {
     set text(size: 7.5pt, fill: muted)
     line(length: 100%, stroke: hairline)
@@ -34,6 +34,9 @@
   #sample(data.draft) #h(4pt) #data.note
   #if data.sample_note != "" [\ #sample(data.marks.last()) #h(4pt) #data.sample_note]
 ])
-#data.headline.join([ ])
+#data.headline.join(if data.at("has_headline_lines", default: false) { linebreak() } else [ ])
 #tiles(data.tiles)
-#for it in data.blocks { set-block(it) }
+#for it in data.blocks {
+  if it.at("new_page", default: false) { pagebreak() }
+  set-block(it)
+}

@@ -50,7 +50,7 @@
 #let status(key, word) = box[#box(baseline: 0.5pt, shape-of(key)) #h(1pt) #text(size: 0.92em, weight: "bold", fill: status-colour.at(key, default: slate), word)]
 
 // Planned as a tick (none if negative), reported as an outline, verified as what is filled.
-#let bar(planned, reported, verified) = box(width: 62pt, height: 9pt, {
+#let bar(planned, reported, verified, width: 62pt) = box(width: width, height: 9pt, {
   let at(share, body) = place(top + left, dx: if is-persian { 100% - share * 1% } else { share * 1% }, body)
   let from-start(share, height, dy, ..style) = place(
     top + (if is-persian { right } else { left }), dy: dy, rect(width: share * 1%, height: height, ..style),

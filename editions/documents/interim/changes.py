@@ -1,0 +1,154 @@
+"""The change of a plan's or the year's figure in a period, or why its two figures may not be subtracted."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import Enum
+
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from actionplans.domain.progress.headline import Headline
+from editions.documents.interim.period import Period
+from editions.documents.interim.reading import Document
+from editions.domain.headlines import plan_headline, year_headline
+from persian.numbers import percent, points_between
+
+
+class Reason(Enum):
+    """Why no change is printed."""
+
+    ADDED = "added"
+    REWEIGHTED = "reweighted"
+    AWAITING = "awaiting"
+    FIRST_VERIFIED = "first_verified"
+    VERIFIED_LATE = "verified_late"
+    NO_EARLIER_REPORT = "no_earlier_report"
+    NO_REPORT = "no_report"
+    STOPPED = "stopped"
+
+
+# What stands in place of the change.
+LABELS = {
+    Reason.ADDED: pgettext_lazy("no change", "plan added"),
+    Reason.REWEIGHTED: pgettext_lazy("no change", "weights amended"),
+    Reason.AWAITING: pgettext_lazy("no change", "report awaits verification"),
+    Reason.FIRST_VERIFIED: pgettext_lazy("no change", "first verification"),
+    Reason.VERIFIED_LATE: pgettext_lazy("no change", "earlier report not verified"),
+    Reason.NO_EARLIER_REPORT: pgettext_lazy("no change", "no earlier report"),
+    Reason.NO_REPORT: pgettext_lazy("no change", "no report in this period"),
+    Reason.STOPPED: "",  # its status says so
+}
+# For the year, which has the reasons of its plans.
+SENTENCES = {
+    Reason.ADDED: _("A plan was added in this period."),
+    Reason.REWEIGHTED: _("Weights were amended in this period."),
+    Reason.AWAITING: _("Some of the period’s reports await verification."),
+    Reason.FIRST_VERIFIED: _("Work was first verified in this period."),
+    Reason.VERIFIED_LATE: _("The earlier figure leaves out reports that were not verified."),
+    Reason.NO_EARLIER_REPORT: _("Work that was due earlier was first reported in this period."),
+    Reason.NO_REPORT: _("No progress was reported in this period."),
+}
+SILENT = {Reason.NO_REPORT, Reason.STOPPED}  # such a plan adds nothing to the year's change
+
+
+@dataclass(frozen=True)
+class Change:
+    before: Headline | None
+    after: Headline | None
+    reasons: tuple[Reason, ...] = ()
+    is_compared: bool = True
+
+    @property
+    def points(self) -> Decimal | None:
+        """Between the two figures as they are shown, so that the changes of successive periods add up."""
+        if self.reasons or not self.is_compared or not self.after or self.after.leading is None:
+            return None
+        return Decimal(points_between(self.after.leading, self.before and self.before.leading))
+
+    @property
+    def points_text(self) -> str:
+        """“+31.7”; empty where there is no change to print."""
+        if self.points is None:
+            return ""
+        sign = "+" if self.points > 0 else ""
+        return f"{sign}{percent(self.points)}"
+
+    @property
+    def labels(self) -> list[str]:
+        return [str(LABELS[reason]) for reason in self.reasons if LABELS[reason]]
+
+
+def plan_change(period: Period, plan: Document) -> Change:
+    after = plan_headline(plan)
+    if not period.is_comparison:
+        return Change(None, after, is_compared=False)
+    earlier = period.earlier_plans.get(plan["key"])
+    before = plan_headline(earlier) if earlier else None
+    return Change(before, after, tuple(plan_reasons(period, plan, earlier)))
+
+
+def plan_reasons(period: Period, plan: Document, earlier: Document | None) -> Iterator[Reason]:
+    if period.before and not earlier:
+        yield Reason.ADDED
+    elif earlier and earlier["reported"] is not None and activity_weights(earlier) != activity_weights(plan):
+        yield Reason.REWEIGHTED
+    if not period.reports[plan["key"]]:
+        yield Reason.STOPPED if plan["stopped_by"] else Reason.NO_REPORT
+    elif plan["verified"] is not None and has_waiting_report(period, plan):
+        yield Reason.AWAITING
+    elif earlier:
+        yield from earlier_reasons(earlier, plan)
+
+
+def earlier_reasons(earlier: Document, plan: Document) -> Iterator[Reason]:
+    """Why the earlier figure may leave out work that was done by then."""
+    before = plan_headline(earlier)
+    if before.leading is None and Decimal(earlier["planned"]):
+        yield Reason.NO_EARLIER_REPORT
+    elif before.is_unverified and plan["verified"] is not None:
+        yield Reason.FIRST_VERIFIED
+    elif before.latest is not None:
+        yield Reason.VERIFIED_LATE
+
+
+def has_waiting_report(period: Period, plan: Document) -> bool:
+    """Whether an activity's newest report is of this period, and not verified."""
+    waiting = {row["reported_entry"] for row in plan["activities"] if row["reported_entry"] != row["verified_entry"]}
+    return any(report["key"] in waiting for report in period.reports[plan["key"]])
+
+
+def activity_weights(plan: Document) -> dict[str, str]:
+    return {row["key"]: row["weight"] for row in plan["activities"]}
+
+
+def year_change(period: Period) -> Change:
+    """Of the whole cluster, also in a funder's report."""
+    after = year_headline(period.after)
+    if not period.is_comparison:
+        return Change(None, after, is_compared=False)
+    before = year_headline(period.before) if period.before else None
+    found = year_reasons(period)
+    return Change(before, after, tuple(reason for reason in Reason if reason in found))
+
+
+def year_reasons(period: Period) -> set[Reason]:
+    """The year's figure is the sum of its plans', so it can be compared only if each of theirs can."""
+    plans = period.after["plans"]
+    found = {reason for plan in plans for reason in plan_change(period, plan).reasons} - SILENT
+    earlier = period.earlier_plans
+    had_figure = any(plan["reported"] is not None for plan in earlier.values())
+    has_new_weights = {key: plan["weight"] for key, plan in earlier.items()} != {
+        plan["key"]: plan["weight"] for plan in plans
+    }
+    if had_figure and has_new_weights and Reason.ADDED not in found:
+        found.add(Reason.REWEIGHTED)
+    is_verified = any(plan["verified"] is not None for plan in plans)
+    if is_verified and any(has_waiting_report(period, plan) for plan in plans):
+        found.add(Reason.AWAITING)
+    was_unverified = had_figure and all(plan["verified"] is None for plan in earlier.values())
+    if is_verified and was_unverified:
+        found.add(Reason.FIRST_VERIFIED)
+    if not any(period.reports.values()):
+        found.add(Reason.NO_REPORT)
+    return found
