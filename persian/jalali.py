@@ -52,6 +52,11 @@ def month_bounds(year, month):
     return to_gregorian(year, month, 1), to_gregorian(year, month, days_in_month(year, month))
 
 
+def quarter_bounds(year, quarter):
+    """First and last day of a season of a Jalali year, 1 to 4, Gregorian."""
+    return to_gregorian(year, 3 * quarter - 2, 1), month_bounds(year, 3 * quarter)[1]
+
+
 def year_bounds(year):
     """First and last day of a Jalali year, Gregorian."""
     return to_gregorian(year, 1, 1), to_gregorian(year, 12, days_in_month(year, 12))
