@@ -70,6 +70,7 @@ SECTIONS = [
     (
         gettext_lazy("Reports and closing"),
         {
+            "periods": gettext_lazy("Quarterly reports, slides and pictures"),
             "closing": gettext_lazy("The new year and closing a year"),
             "edition": gettext_lazy("Finalising and publishing the annual report"),
             "publishing": gettext_lazy("Letting others see the portal"),

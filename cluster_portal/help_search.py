@@ -25,6 +25,7 @@ KEYWORDS = {
     "money": "هزینه فاکتور اکسل expense invoice Excel",
     "navigation": "حجم سقف اکسل size maximum Excel",
     "news": "درج خبر اطلاعیه post announcement",
+    "periods": "پاورپوینت پرزنت ارائه حامی مالی تلگرام ایتا واتساپ PowerPoint presentation sponsor donor Telegram",
     "planning": "اضافه اکسل Excel",
     "publishing": "اینترنت آنلاین سایت هاست انتشار لوکال‌هاست internet online publish host localhost",
     "recording": "اکسل Excel",

@@ -15,6 +15,8 @@ from django.conf import settings
 from django.urls import Resolver404, resolve
 from django.utils import translation
 
+from persian.jalali import parse_any_day, quarter_bounds, today, year_of
+
 PAGES = frozenset(
     {
         "council:about",
@@ -77,6 +79,7 @@ NUMBERED_SCHEMAS = "editions:schema_"
 RESULTS_TABLE = "/open-data/results.csv"  # the only table that a copied page offers; its view also serves the directory
 PAGE_PARAMETERS = frozenset({"page", "reports"})  # "reports=all" lists the whole of a long history
 FILE_PARAMETERS = frozenset({"as_of"})  # a page's own downloads carry its day
+PERIOD_PARAMETERS = frozenset({"from", "as_of"})
 
 
 @dataclass(frozen=True)
@@ -117,8 +120,21 @@ def is_copied(url: str) -> bool:
     parameters = {key for key, _value in parse_qsl(parts.query)}
     if name in PAGES:
         return parameters <= PAGE_PARAMETERS
+    if name == "editions:state_pdf" and parameters == PERIOD_PARAMETERS:
+        return is_finished_quarter(dict(parse_qsl(parts.query)))
     is_file = name in FILES or name.startswith(NUMBERED_SCHEMAS) or parts.path == RESULTS_TABLE
     return is_file and parameters <= FILE_PARAMETERS
+
+
+def is_finished_quarter(query: dict[str, str]) -> bool:
+    """The only periods in a copy, whatever else somebody linked to in a text."""
+    try:
+        first = parse_any_day(query["from"])
+        last = parse_any_day(query["as_of"])
+    except ValueError:
+        return False
+    quarters = [quarter_bounds(year_of(first), number) for number in range(1, 5)]
+    return (first, last) in quarters and last < today()
 
 
 def view_name(path: str) -> str:

@@ -50,6 +50,7 @@ class EditionsConfig(AppConfig):
         register_count("editions_published", year_editions.published)
         year_notices.register(year_editions.notice)
         year_notices.register_files(views.files_of_day)
+        year_notices.register_files(views.quarter_files)
         year_notices.register_reasons(published_reasons)
         year_notices.register_files(plan_document.downloads)
         decision_panels.register(15, plan_document.decision_panel)

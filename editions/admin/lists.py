@@ -16,6 +16,7 @@ from core.admin.replaced_pages import ReplacedListAdmin, replaced_by
 from council.domain.proposal_links import proposal_url
 from council.models import Decision
 from editions.admin.desk import ProposeForm, edition_prepare
+from editions.admin.period import period_report
 from editions.models import YearEdition
 from editions.services import propose_edition, withdraw_edition
 from filing.admin import ReadOnlyAdmin
@@ -80,6 +81,7 @@ class YearEditionAdmin(ReplacedListAdmin, ReadOnlyAdmin):
     readonly_fields = ["shown_name"]
     own_pages = [
         path("years/", replaced_by(list_screen), name="editions_years"),
+        path("period/", period_report, name="editions_period"),
         path("prepare/<int:year>/", edition_prepare, name="editions_prepare"),
         path("propose/<int:pk>/", edition_propose, name="editions_propose"),
     ]

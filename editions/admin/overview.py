@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import admin
-from django.db.models import Prefetch
+from django.db.models import Exists, OuterRef, Prefetch
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.translation import gettext as _
@@ -13,7 +13,9 @@ from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from core.sample_marks import sample_context
 from council.models import ProgramYear
+from editions.admin.period_form import PeriodForm
 from editions.admin.year_rows import YearRow
+from editions.domain.closing.document import programme_reports
 from editions.domain.closing.period import covered_years
 from editions.hooks.kinds import years_to_publish, years_without_edition
 from editions.models import ClosingReport, ClosingVersion, YearEdition
@@ -33,25 +35,27 @@ def reports_overview(request: HttpRequest) -> HttpResponse:
     editions = editions.select_related("taken_back", "decision__agenda_item__meeting")
     years = queue() if queue else ProgramYear.objects.all()
     years = years.select_related("price_index").prefetch_related(Prefetch("editions", editions)).order_by("-year")
+    years = years.annotate(is_summed_up=Exists(programme_reports().filter(year=OuterRef("pk"))))
     rows = [row for row in (YearRow(year, user) for year in years) if row.is_listed]
+    offers_periods = queue is None and any(row.has_status_report for row in rows)
     context = {
         "title": _("Reports"),
         "rows": rows,
         "main_row": next((row for row in reversed(rows) if row.is_unfinished), None),
         "today": today(),
         "is_narrowed": queue is not None,
-        "closing": None if queue else closing_summary(user),
+        "period_form": PeriodForm(years=years) if offers_periods else None,
+        "closing": None if queue else closing_summary(user, sorted(year.year for year in years if year.is_summed_up)),
         **sample_context(row.edition for row in rows if row.edition),
     }
     return render(request, "admin/editions/overview.html", admin.site.each_context(request) | context)
 
 
-def closing_summary(user: User) -> dict[str, Any] | None:
-    """None while there is nothing to sum up and nothing written, or nothing that this user may read."""
+def closing_summary(user: User, years: list[int]) -> dict[str, Any] | None:
+    """None while there are no ``years`` to sum up and nothing is written, or nothing that this user may read."""
     report = ClosingReport.objects.visible_to(user).first()
     if report is None and not user.has_perm("editions.view_closingreport"):
         return None
-    years = covered_years(None)
     if report is None and not years:
         return None
     is_published = report is not None and report.is_published
