@@ -19,12 +19,23 @@ SHOWN = re.compile(
 def text_of(content):
     """All text of a PDF in the order in which it is read, without what the page breaks put between."""
     objects = {int(number): body for number, body in OBJECT.findall(content)}
-    fonts = fonts_of(objects)
+    own_fonts = fonts_by_content(objects)
+    all_fonts = fonts_of(objects.values(), objects)
     found = ""
-    for body in objects.values():
+    for number, body in objects.items():
         if b"/Type/CMap" not in body and (raw := stream_of(body)) and b" Tf" in raw:
-            found += words_of(raw, fonts)
+            found += words_of(raw, own_fonts.get(number, all_fonts))
     return found
+
+
+def fonts_by_content(objects):
+    """Each page names its fonts in the order in which it uses them."""
+    fonts = {}
+    for body in objects.values():
+        if contents := re.search(rb"/Contents (\d+) 0 R", body):
+            resources = re.search(rb"/Resources (\d+) 0 R", body)
+            fonts[int(contents[1])] = fonts_of([objects[int(resources[1])] if resources else body], objects)
+    return fonts
 
 
 def stream_of(body):
@@ -37,10 +48,10 @@ def stream_of(body):
         return b""
 
 
-def fonts_of(objects):
+def fonts_of(bodies, objects):
     """The table from glyph to text of each font, by the name that content streams call it."""
     fonts = {}
-    for body in objects.values():
+    for body in bodies:
         for block in re.findall(rb"/Font<<(.*?)>>", body, re.DOTALL):
             for name, number in FONT_NAMES.findall(block):
                 table = re.search(rb"/ToUnicode (\d+) 0 R", objects[int(number)])

@@ -16,7 +16,7 @@ from council.models import AgendaItem, Meeting, ProgramYear
 from editions.documents.interim.files import state_pdf
 from editions.documents.interim.reading import state_document
 from persian.digits import to_latin
-from persian.jalali import to_gregorian
+from persian.jalali import format_day, to_gregorian, today
 from tests.council.build_minutes import FAR, SECRET_EN
 from tests.council.editing import post, send
 from tests.council.pdf_text import text_of
@@ -140,7 +140,7 @@ def test_the_workbook_holds_every_table_as_numbers_and_says_that_it_is_not_final
         "Provisional",
         (
             "These figures were current when this file was created and may still change. "
-            "Only the final annual report is definitive."
+            f"Only the final annual report is definitive. Prepared on {format_day(today(), language='en')}."
         ),
     )
     assert page[1].endswith("/en/progress/1403/?as_of=1403-06-31")

@@ -11,7 +11,7 @@ from django.utils.translation import pgettext_lazy
 from actionplans.domain.progress.headline import Headline
 from editions.documents.interim.period import Period
 from editions.documents.interim.reading import Document
-from editions.domain.headlines import plan_headline, year_headline
+from editions.domain.headlines import are_unverified, plan_headline, year_headline
 from persian.numbers import percent, points_between
 
 
@@ -95,7 +95,7 @@ def plan_reasons(period: Period, plan: Document, earlier: Document | None) -> It
         yield Reason.REWEIGHTED
     if not period.reports[plan["key"]]:
         yield Reason.STOPPED if plan["stopped_by"] else Reason.NO_REPORT
-    elif plan["verified"] is not None and has_waiting_report(period, plan):
+    elif period.has_verification and has_waiting_report(period, plan):
         yield Reason.AWAITING
     elif earlier:
         yield from earlier_reasons(earlier, plan)
@@ -122,6 +122,10 @@ def activity_weights(plan: Document) -> dict[str, str]:
     return {row["key"]: row["weight"] for row in plan["activities"]}
 
 
+def plan_weights(plans: list[Document]) -> dict[str, str]:
+    return {plan["key"]: plan["weight"] for plan in plans}
+
+
 def year_change(period: Period) -> Change:
     """Of the whole cluster, also in a funder's report."""
     after = year_headline(period.after)
@@ -136,18 +140,12 @@ def year_reasons(period: Period) -> set[Reason]:
     """The year's figure is the sum of its plans', so it can be compared only if each of theirs can."""
     plans = period.after["plans"]
     found = {reason for plan in plans for reason in plan_change(period, plan).reasons} - SILENT
-    earlier = period.earlier_plans
-    had_figure = any(plan["reported"] is not None for plan in earlier.values())
-    has_new_weights = {key: plan["weight"] for key, plan in earlier.items()} != {
-        plan["key"]: plan["weight"] for plan in plans
-    }
-    if had_figure and has_new_weights and Reason.ADDED not in found:
+    earlier = list(period.earlier_plans.values())
+    had_figure = any(plan["reported"] is not None for plan in earlier)
+    is_reweighted = plan_weights(earlier) != plan_weights(plans) and Reason.ADDED not in found
+    if had_figure and is_reweighted:
         found.add(Reason.REWEIGHTED)
-    is_verified = any(plan["verified"] is not None for plan in plans)
-    if is_verified and any(has_waiting_report(period, plan) for plan in plans):
-        found.add(Reason.AWAITING)
-    was_unverified = had_figure and all(plan["verified"] is None for plan in earlier.values())
-    if is_verified and was_unverified:
+    if are_unverified(earlier) and period.has_verification:
         found.add(Reason.FIRST_VERIFIED)
     if not any(period.reports.values()):
         found.add(Reason.NO_REPORT)

@@ -1,0 +1,236 @@
+"""The work, delays, indicators, decisions and courses that a period's report lists."""
+
+from decimal import Decimal
+
+import pytest
+
+from actionplans.hooks.public_content import REPORT
+from actionplans.models import Verification
+from editions.documents.interim.files import state_word
+from editions.documents.interim.period_rows import delays
+from filing.withholding.services import withhold
+from tests.council.build_minutes import FAR
+from tests.editions.periods.build_periods import (
+    AUTUMN,
+    QUARTERS,
+    approval,
+    decided,
+    detailed_texts,
+    document_of,
+    pair,
+    period_of,
+    report_text,
+    reported,
+    sections_of,
+    verified,
+    work,
+)
+from tests.reports.build_courses import ended
+from tests.reports.build_year import day
+from tests.support import build
+from tests.support.word_text import Word
+from tests.trainings import build_trainings
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
+
+
+def late_titles():
+    return [delay.activity["title"]["en"] for delay in delays(period_of(AUTUMN))]
+
+
+def test_report_has_each_months_text():
+    activity = work()
+    for month, narrative in [
+        (6, "Summer’s work"),
+        (7, "Hall rented"),
+        (8, "Fair held"),
+        (9, "Fair held"),
+        (10, "Later"),
+    ]:
+        reported(activity, month * 10, day(month, 30), narrative=narrative)
+
+    text = report_text(document_of(AUTUMN))
+
+    assert "Hall rented" in text
+    assert text.count("Fair held") == 1
+    assert "Summer’s work" not in text
+    assert "Later" not in text
+
+
+def test_slides_have_the_newest_text():
+    activity = work()
+    reported(activity, 70, day(9, 30), narrative="Fair held")
+    reported(activity, 60, day(7, 30), narrative="Hall rented")
+
+    text = sections_of(document_of(AUTUMN))["Work done in this period (reported, not verified)"]
+
+    assert "Fair held" in text
+    assert "Hall rented" not in text
+
+
+@pytest.mark.parametrize("how", ["returned", "withdrawn", "replaced"])
+def test_void_texts_are_left_out(how):
+    activity = work()
+    verified(activity, 10, day(7, 30), narrative="True work")
+    void = reported(activity, 20, day(9, 30), narrative="Void work", obstacle="Void obstacle")
+    if how == "replaced":
+        reported(activity, 15, day(9, 30))
+    else:
+        build.verification(void, Verification.Verdict.RETURNED, reason="Mistake", is_undo=how == "withdrawn")
+
+    for text in detailed_texts(document_of(AUTUMN)):
+        assert "True work" in text
+        assert "Void" not in text
+
+
+def test_correction_replaces_a_verified_text():
+    activity = work()
+    verified(activity, 70, day(9, 30), narrative="Nine firms came")
+    verified(activity, 70, day(9, 30), narrative="Six firms came")
+
+    text = report_text(document_of(AUTUMN))
+
+    assert "Six firms came" in text
+    assert "Nine firms came" not in text
+
+
+def test_withheld_text_prints_its_notice():
+    entry = reported(
+        work(), 10, day(9, 30), narrative="Reza’s work", obstacle="Reza was ill", corrective_action="Ask Reza"
+    )
+    withhold(content=REPORT, row=entry, reason="Private", by=build.user(is_superuser=True))
+    document = document_of(AUTUMN)
+
+    notice = document["entries"][0]["withheld"]["en"]
+
+    for text in detailed_texts(document):
+        assert "Reza" not in text
+        assert text.count(notice) == 2
+
+
+def test_waiting_text_is_marked():
+    one, other = pair()
+    verified(one, 70, day(9, 29), narrative="Hall rented")
+    reported(other, 70, day(9, 30), narrative="Fair held")
+
+    for text in detailed_texts(document_of(AUTUMN)):
+        assert "(19 December 2024)" in text
+        assert "(20 December 2024; not yet verified)" in text
+
+
+def test_office_gives_the_caveat_in_the_heading():
+    reported(work(), 70, day(9, 30), narrative="Fair held")
+
+    for text in detailed_texts(document_of(AUTUMN)):
+        assert "Work done in this period (reported, not verified)" in text
+        assert "not yet verified" not in text
+
+
+def test_english_reader_gets_the_translated_obstacle():
+    reported(work(), 10, day(9, 30), obstacle="سالن آماده نشد", obstacle_en="The hall was not ready")
+
+    for text in detailed_texts(document_of(AUTUMN)):
+        assert "The hall was not ready" in text
+
+
+@pytest.mark.parametrize("record", [reported, verified])
+def test_late_plan_names_its_short_activities(record):
+    one, other = pair()
+    record(one, 90, day(9, 30))
+    record(other, 10, day(9, 30))
+
+    assert late_titles() == ["Second task"]
+
+
+def test_slightly_short_plan_names_none():
+    verified(work(), 70, day(9, 30))
+
+    assert late_titles() == []
+
+
+def test_overdue_activity_of_a_sound_plan_is_late():
+    one, other = pair(finish=day(8, 30))
+    verified(one, 80, day(9, 30))
+    verified(other, 95, day(9, 30))
+
+    assert late_titles() == ["Second task"]
+    assert "missed its deadline of 20 November 2024" in report_text(document_of(AUTUMN))
+
+
+def test_waiting_work_is_not_late():
+    one, other = pair()
+    verified(one, 10, day(9, 1))
+    verified(other, 10, day(9, 1))
+    reported(one, 90, day(9, 30))
+
+    assert late_titles() == ["Second task"]
+
+
+def test_delay_keeps_its_last_named_obstacle():
+    activity = work()
+    reported(activity, 5, day(7, 30), obstacle="No budget")
+    reported(activity, 8, day(8, 30), obstacle="No hall", corrective_action="Ask the university")
+    reported(activity, 10, day(9, 30))
+
+    for text in detailed_texts(document_of(AUTUMN)):
+        assert "No hall" in text
+        assert "Ask the university" in text
+        assert "20 November 2024" in text
+        assert "No budget" not in text
+
+
+def test_missing_reasons_are_said_once():
+    for activity in pair():
+        reported(activity, 10, day(9, 30))
+
+    for text in detailed_texts(document_of(AUTUMN)):
+        assert text.count("No reason was recorded") == 1
+        assert "No reason was recorded for 2 activities." in text
+
+
+def test_indicators_have_both_values():
+    plan = work().plan
+    firms = build.indicator(plan, title_en="Firms advised", unit_en="firms")
+    jobs = build.indicator(plan, title_en="Jobs", unit_en="jobs")
+    build.indicator(plan, title_en="Never measured")
+    build.approve(plan, approval())
+    build.reading(firms, Decimal(12), day(6, 31), verified=Decimal(11))
+    build.reading(firms, Decimal(30), day(9, 30), verified=Decimal(28))
+    build.reading(jobs, Decimal(5), day(6, 31))
+    document = document_of(AUTUMN)
+
+    rows = Word(state_word(document)).rows(-1)
+
+    assert [row[2:] for row in rows[1:]] == [["11", "28", "100"], [*["5 reported, not verified"] * 2, "100"]]
+    assert "No reading in this period" in rows[2][1]
+    assert "Jobs" not in sections_of(document)["Indicators"]
+
+
+def test_each_decision_is_in_one_quarter():
+    work()
+    decided(day(6, 31), text_en="Last of summer")
+    decided(day(7, 1), text_en="First of autumn")
+
+    texts = [[row["text"]["en"] for row in period_of(days).decisions()] for days in QUARTERS]
+
+    assert texts == [["The plans are approved."], ["Last of summer"], ["First of autumn"], []]
+
+
+def test_confidential_decision_stays_closed():
+    work()
+    decided(day(8, 1), text="پنهان", text_en="Secret rent", confidential_until=FAR)
+
+    for text in detailed_texts(document_of(AUTUMN)):
+        assert "Confidential until" in text
+        assert "Secret rent" not in text
+
+
+def test_people_are_not_totalled_over_courses():
+    plan = work().plan
+    learner = build_trainings.learner()
+    for title, last_day in [("Summer", day(6, 31)), ("Python", day(7, 15)), ("Linux", day(9, 30))]:
+        build_trainings.enrolment(ended(plan, last_day, 2, title_en=title), learner, "completed")
+
+    rows = Word(state_word(document_of(AUTUMN))).rows(-1)
+
+    assert [(row[0].split()[0], row[2]) for row in rows[1:]] == [("Python", "1"), ("Linux", "1")]
