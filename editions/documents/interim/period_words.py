@@ -20,6 +20,8 @@ from editions.domain.told import last_verdict, plan_words
 from persian.jalali import today
 from persian.numbers import rial_in_words
 
+LABEL_LENGTH = 45  # characters of a plan’s title
+
 
 def joined(*facts: str) -> str:
     """The non-empty facts on one line. A middle dot would look like a Persian zero."""
@@ -59,11 +61,6 @@ def summary(reader: Reader, period: Period, amount: Callable[[int], str] = rial_
 
 def sample_words(document: Document) -> str:
     return _("This document contains sample data, not real figures.") if document["edition"]["is_sample"] else ""
-
-
-def with_caveat(reader: Reader, title: str) -> str:
-    """While nothing is verified, a heading gives the caveat, and its rows do not."""
-    return f"{title} ({_('reported, not verified')})" if reader.is_unverified else title
 
 
 def indicators_title(rows: list[Measured]) -> str:
@@ -134,7 +131,9 @@ def late_payments_words(reader: Reader, period: Period) -> str:
 
 
 def plan_label(reader: Reader, plan: Document) -> str:
-    return _("Plan %(number)s") % {"number": reader.words.digits(plan["number"])}
+    """“Plan 2: Skills training”, beside the name of an activity or an indicator."""
+    name = reader.listed([reader.text(brief.short(plan["title"], LABEL_LENGTH))])
+    return _("Plan %(number)s: %(title)s") % {"number": reader.words.digits(plan["number"]), "title": name}
 
 
 def plan_name(reader: Reader, key: str) -> Cell:

@@ -68,7 +68,7 @@ class Slides:
         return Section(title, rows, [*filter(None, [scope, *notes])] if rows else [])
 
     def progress(self) -> Section:
-        title = period_words.with_caveat(self.reader, _("Action plans"))
+        title = _("Action plans")
         rows = plan_rows(self.reader, self.period, self.plans)
         if self.has_all_plans:
             return Section(title, rows)
@@ -82,17 +82,14 @@ class Slides:
 
     def late_row(self, delay: Delay) -> Row:
         reader = self.reader
-        facts = [
-            period_words.plan_label(reader, delay.plan),
-            period_words.deadline_words(reader, delay),
-            period_words.delay_figures(reader, delay),
-        ]
+        name = beside(short_title(reader, delay.activity), self.plan_note(delay.plan))
+        facts = joined(period_words.delay_figures(reader, delay), period_words.deadline_words(reader, delay))
         obstacle, action = period_words.reasons_of(delay)
         told = [(_("Obstacle:"), obstacle), (_("Corrective action:"), action)]
-        lines = [beside(strong(name), self.typed(text)) for name, text in told if text]
+        lines = [beside(strong(label), self.typed(text)) for label, text in told if text]
         if delay.report:
             lines[-1] = beside(lines[-1], self.report_note(delay.report))
-        return Row("", short_title(reader, delay.activity), [quiet(joined(*facts)), *lines], is_bold=True)
+        return Row("", name, [quiet(facts), *lines], is_bold=True)
 
     def stopped(self) -> Section:
         quotes = stop_quotes(self.period.after)
@@ -117,10 +114,9 @@ class Slides:
         for plan in self.plans:
             for row in work_done(self.period, plan):
                 text, report = row.texts[-1]
-                label = quiet(f"({period_words.plan_label(self.reader, plan)})")
-                name = beside(period_words.activity_name(self.reader, row, LONGEST_TEXT), label)
+                name = beside(period_words.activity_name(self.reader, row, LONGEST_TEXT), self.plan_note(plan))
                 rows.append(Row("", name, [beside(self.typed(text), self.report_note(report))], is_bold=True))
-        return self.section(period_words.with_caveat(self.reader, _("Work done in this period")), rows)
+        return self.section(_("Work done in this period"), rows)
 
     def indicators(self) -> Section:
         found = [row for row in measured(self.period) if row.has_reading and row.plan["key"] in self.keys]
@@ -130,13 +126,14 @@ class Slides:
 
     def indicator_row(self, row: Measured, *, has_one_caveat: bool) -> Row:
         reader = self.reader
-        facts = [period_words.plan_label(reader, row.plan)]
+        facts = []
         if row.after.is_reported_only and not has_one_caveat:
             facts.append(_("reported, not verified"))
         if row.before:
             facts.append(_("was %(share)s") % {"share": row.before.figure if has_one_caveat else row.before.text})
         facts.append(_("target %(value)s") % {"value": reader.target(row.indicator)})
         facts.append(indicator_note(row.indicator, row.plan))
+        facts.append(period_words.plan_label(reader, row.plan))
         name = beside(short_title(reader, row.indicator), quiet(f"({reader.text(row.indicator['unit'])})"))
         return Row(row.after.figure, name, [quiet(joined(*facts))])
 
@@ -202,6 +199,9 @@ class Slides:
 
     def typed(self, text: str) -> Cell:
         return self.reader.in_persian(cut_at_sentence(period_words.typed_text(self.reader, text), LONGEST_TEXT))
+
+    def plan_note(self, plan: Document) -> Cell:
+        return quiet(f"({period_words.plan_label(self.reader, plan)})")
 
     def report_note(self, report: Document) -> Cell:
         return quiet(f"({period_words.report_note(self.reader, report)})")

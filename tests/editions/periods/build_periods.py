@@ -77,7 +77,7 @@ def texts_in(value):
 
 
 def as_text(value):
-    return re.sub("[\u2066\u2069]", "", " | ".join(texts_in(value)))
+    return re.sub("[\u2066-\u2069]", "", " | ".join(texts_in(value)))
 
 
 def report_text(document):

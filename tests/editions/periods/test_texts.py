@@ -62,7 +62,7 @@ def test_slides_have_the_newest_text():
     reported(activity, 70, day(9, 30), narrative="Fair held")
     reported(activity, 60, day(7, 30), narrative="Hall rented")
 
-    text = sections_of(document_of(AUTUMN))["Work done in this period (reported, not verified)"]
+    text = sections_of(document_of(AUTUMN))["Work done in this period"]
 
     assert "Fair held" in text
     assert "Hall rented" not in text
@@ -121,9 +121,10 @@ def test_waiting_text_is_marked():
 def test_office_gives_the_caveat_in_the_heading():
     reported(work(), 70, day(9, 30), narrative="Fair held")
 
-    for text in detailed_texts(document_of(AUTUMN)):
-        assert "Work done in this period (reported, not verified)" in text
-        assert "not yet verified" not in text
+    text = report_text(document_of(AUTUMN))
+
+    assert "Work done in this period (reported, not verified)" in text
+    assert "not yet verified" not in text
 
 
 def test_english_reader_gets_the_translated_obstacle():
