@@ -60,7 +60,7 @@ def many_plans():
 
 
 def squeezed(text):
-    return re.sub(r"\s", "", text)
+    return re.sub(r"[\s\u2066-\u2069]", "", text)
 
 
 @pytest.mark.parametrize("days", [AUTUMN, ONE_DAY])
@@ -195,7 +195,7 @@ def test_markup_in_texts_stays_text():
 
     text = text_of(files.state_slides(document_of(AUTUMN)))
 
-    assert text.count('#panic("x") $a$ <b>') == 4
+    assert squeezed(text).count('#panic("x")$a$<b>') == 4
 
 
 def test_caption_is_a_few_lines():
