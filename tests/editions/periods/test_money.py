@@ -21,6 +21,7 @@ from tests.editions.periods.build_periods import (
     reported,
     work,
 )
+from tests.reports.build_courses import ended
 from tests.reports.build_year import day
 from tests.support import build
 from tests.support.word_text import Word
@@ -103,6 +104,15 @@ def test_funder_sees_only_its_plans(plans):
         assert "whole cluster" in text
     for text in detailed_texts(document):
         assert "Another" not in text
+
+
+def test_funder_sees_only_its_courses(plans):
+    for plan, title in zip(plans, ("Python", "Linux"), strict=True):
+        ended(plan, day(8, 1), 2, title_en=title)
+
+    courses = period_of(AUTUMN, funder="bank").courses()
+
+    assert [course["title"]["en"] for course in courses] == ["Python"]
 
 
 def test_later_funder_had_no_line(plans):

@@ -186,6 +186,17 @@ def test_amended_activity_weights_give_no_change():
     assert changes(AUTUMN) == [[Reason.REWEIGHTED], [Reason.REWEIGHTED]]
 
 
+def test_weights_amended_before_any_work_are_harmless():
+    activity = work(start=day(8, 1))
+    activity.weight = 40
+    activity.save()
+    build.activity(activity.plan, Decimal(60), start=day(8, 1))
+    build.approve(activity.plan, decided(day(7, 10)))
+    reported(activity, 50, day(9, 30))
+
+    assert changes(AUTUMN) == ["+20.0", "+20.0"]
+
+
 def test_amended_plan_weights_spoil_only_the_year():
     activities = [work(50), work(50)]
     decision = decided(day(8, 1))

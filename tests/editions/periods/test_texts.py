@@ -5,14 +5,16 @@ from decimal import Decimal
 import pytest
 
 from actionplans.hooks.public_content import REPORT
-from actionplans.models import Verification
+from actionplans.models import Baseline, Verification
 from editions.documents.interim.files import state_word
-from editions.documents.interim.period_rows import delays
+from editions.documents.interim.period import Period
+from editions.documents.interim.period_rows import delays, measured
 from filing.withholding.services import withhold
 from tests.council.build_minutes import FAR
 from tests.editions.periods.build_periods import (
     AUTUMN,
     QUARTERS,
+    SUMMER,
     approval,
     decided,
     detailed_texts,
@@ -22,6 +24,7 @@ from tests.editions.periods.build_periods import (
     report_text,
     reported,
     sections_of,
+    stop,
     verified,
     work,
 )
@@ -167,6 +170,14 @@ def test_waiting_work_is_not_late():
     assert late_titles() == ["Second task"]
 
 
+def test_stopped_plan_has_no_late_activities():
+    activity = work()
+    reported(activity, 10, day(4, 30))
+    stop(activity.plan, day(5, 1))
+
+    assert late_titles() == []
+
+
 def test_delay_keeps_its_last_named_obstacle():
     activity = work()
     reported(activity, 5, day(7, 30), obstacle="No budget")
@@ -205,6 +216,34 @@ def test_indicators_have_both_values():
     assert [row[2:] for row in rows[1:]] == [["11", "28", "100"], [*["5 reported, not verified"] * 2, "100"]]
     assert "No reading in this period" in rows[2][1]
     assert "Jobs" not in sections_of(document)["Indicators"]
+
+
+@pytest.fixture
+def indicator():
+    plan = work().plan
+    made = build.indicator(plan)
+    build.approve(plan, approval())
+    build.reading(made, Decimal(12), day(6, 31))
+    build.reading(made, Decimal(30), day(9, 30))
+    return made
+
+
+def test_value_in_another_unit_is_not_compared(indicator):
+    document = document_of(AUTUMN)
+    document["period"]["before"]["plans"][0]["indicators"][0]["unit"]["fa"] = "ساعت"
+
+    [row] = measured(Period(document))
+
+    assert row.before is None
+
+
+def test_retired_indicator_is_left_out(indicator):
+    plan = indicator.plan
+    decision = decided(day(8, 1))
+    Baseline.objects.create(plan=plan, version=3, weight=100, decision=decision, in_force_on=decision.adopted_on)
+
+    assert len(list(measured(period_of(SUMMER)))) == 1
+    assert list(measured(period_of(AUTUMN))) == []
 
 
 def test_each_decision_is_in_one_quarter():
