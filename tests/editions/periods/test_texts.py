@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from actionplans.hooks.public_content import REPORT
-from actionplans.models import Baseline, Verification
+from actionplans.models import Baseline, BaselineActivity, Verification
 from editions.documents.interim.files import state_word
 from editions.documents.interim.period import Period
 from editions.documents.interim.period_rows import delays, measured
@@ -240,7 +240,10 @@ def test_value_in_another_unit_is_not_compared(indicator):
 def test_retired_indicator_is_left_out(indicator):
     plan = indicator.plan
     decision = decided(day(8, 1))
-    Baseline.objects.create(plan=plan, version=3, weight=100, decision=decision, in_force_on=decision.adopted_on)
+    amended = Baseline.objects.create(plan=plan, version=3, weight=100, decision=decision, in_force_on=day(8, 1))
+    activity = plan.activities.get()
+    kept = {name: getattr(activity, name) for name in ("title", "weight", "start", "finish", "profile")}
+    BaselineActivity.objects.create(baseline=amended, activity=activity, **kept)
 
     assert len(list(measured(period_of(SUMMER)))) == 1
     assert list(measured(period_of(AUTUMN))) == []
