@@ -21,6 +21,7 @@ from ops.backups.results import record_result
 from ops.backups.retention import backups_in, name_at
 from ops.management.commands import restore, upgrade
 from tests.support import damage
+from tests.support.backup_files import write_backup_file
 
 pytestmark = pytest.mark.sqlite
 WAL = b"the latest writes" * 100
@@ -239,7 +240,8 @@ def test_network_share_is_a_path():
     assert checking.without_host("file://server/share/db.sqlite3") == "file:////server/share/db.sqlite3"
 
 
-def test_upgrade_makes_no_empty_portal_beside_backups(database, backup):
+def test_upgrade_makes_no_empty_portal_beside_backups(database, backup_folder):
+    write_backup_file(backup_folder)
     damage.remove(database)
     with pytest.raises(CommandError, match=r"^The database is missing or empty, but there are backups\."):
         call_command("upgrade")
