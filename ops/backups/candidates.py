@@ -10,8 +10,9 @@ from ops.backups import BackupError, sqlite
 from ops.backups.archive import settings_in
 from ops.backups.create import OF_DAMAGED, naming
 from ops.backups.folders import own_folder
-from ops.backups.restore import fitting, has_our_key
+from ops.backups.restore import fitting
 from ops.backups.retention import Backup, backups_in, by_preference
+from ops.backups.settings_file import has_our_key
 from ops.disk_space import is_disk_full
 
 

@@ -4,9 +4,9 @@ scrypt makes the key of each file from the typed one and random salt. AES-256-GC
 number and with whether it is the last, so that no block can be changed, moved or cut off undetected.
 """
 
+import io
 import os
 import sys
-from getpass import getpass
 from pathlib import Path
 from typing import BinaryIO
 
@@ -17,6 +17,7 @@ from cryptography.hazmat.primitives.kdf.scrypt import Scrypt
 from core.command_name import COMMAND
 from core.system import with_variable
 from ops.backups import BackupError
+from ops.backups.keys import standard_key
 
 MARK = b"cluster-portal sealed 1\n"
 BLOCK = 1024 * 1024
@@ -26,6 +27,7 @@ SALT = 16  # bytes
 PROOF = 16  # bytes
 TAG = 16  # bytes
 HEADER = len(MARK) + SALT + PROOF  # bytes
+TRUNCATED = "The backup is truncated or was modified. Use another one."
 
 
 def is_sealed(stream: BinaryIO) -> bool:
@@ -35,17 +37,45 @@ def is_sealed(stream: BinaryIO) -> bool:
     return begins == MARK
 
 
-def key_for(path: Path, known: str) -> str:
-    """The known key if it fits, otherwise one typed at the terminal; '' for an unencrypted file."""
+def key_for(path: Path, *known: str) -> str:
+    """The first known key that fits, otherwise one typed at the terminal; '' for an unencrypted file."""
     try:
         with path.open("rb") as file:
             if not is_sealed(file):
                 return ""
-            if not sys.stdin.isatty() or (known and fits(known, file)):
-                return known
+            if len(file.read(HEADER)) < HEADER:
+                raise BackupError(TRUNCATED)
     except OSError as error:
         raise BackupError(f"{path}: {error.strerror}.") from error
-    return getpass("Backup key: ")
+    keys = [key for key in known if key]
+    if fitting := next((key for key in keys if opens(path, key)), ""):
+        return fitting
+    if not sys.stdin.isatty():
+        return next(iter(keys), "")  # opening the file says what is wrong
+    return ask_key(path)
+
+
+def ask_key(path: Path) -> str:
+    """Asks until the key fits. It is visible, since nobody copies 24 digits from paper blind."""
+    prompt = "Backup key, from your paper: "
+    try:
+        while typed := input(prompt):
+            if fitting := next((key for key in (standard_key(typed), typed, typed.strip()) if opens(path, key)), ""):
+                return fitting
+            prompt = "That key does not open this backup. Type it again, or press Enter to stop: "
+    except EOFError:
+        pass
+    raise BackupError("The backup cannot be opened without its key.")
+
+
+def opens(path: Path, typed: str) -> bool:
+    """Whether this is an encrypted file, and made with this key."""
+    try:
+        with path.open("rb") as file:
+            header = file.read(HEADER)
+    except OSError:
+        return False
+    return len(header) == HEADER and header.startswith(MARK) and fits(typed, io.BytesIO(header))
 
 
 def fits(typed: str, file: BinaryIO) -> bool:
@@ -59,7 +89,7 @@ def fits(typed: str, file: BinaryIO) -> bool:
 
 def keys_from(typed: str, salt: bytes) -> tuple[AESGCM, bytes]:
     """The cipher, and a check value that distinguishes a wrong key from a damaged file."""
-    made = Scrypt(salt=salt, length=32 + PROOF, n=WORK, r=8, p=1).derive(typed.encode())
+    made = Scrypt(salt=salt, length=32 + PROOF, n=WORK, r=8, p=1).derive(typed.encode(errors="surrogateescape"))
     return AESGCM(made[:32]), made[32:]
 
 
@@ -77,7 +107,7 @@ class Sealing:
         self._out = out
         self._waiting = bytearray()
         self._number = 0
-        self._key, proof = keys_from(typed, salt)
+        self._key, proof = keys_from(standard_key(typed), salt)
         self._out.write(MARK + salt + proof)
 
     def write(self, content: bytes) -> int:
@@ -105,7 +135,9 @@ class Opened:
         self._stream = stream
         self._ready = b""
         self._number = 0
-        self._key, expected = keys_from(typed, salt)
+        self._key, expected = keys_from(standard_key(typed), salt)
+        if proof != expected and standard_key(typed) != typed:  # earlier releases used every key as it was written
+            self._key, expected = keys_from(typed, salt)
         if len(proof) == PROOF and proof != expected:
             what = "was made with another key" if typed else "is encrypted"
             command = with_variable("BACKUP_KEY", f"{COMMAND} restore …")
@@ -130,6 +162,6 @@ class Opened:
         try:
             self._ready = self._key.decrypt(nonce_of(self._number, is_last=not self._next), block, None)
         except InvalidTag:
-            raise BackupError("The backup is truncated or was modified. Use another one.") from None
+            raise BackupError(TRUNCATED) from None
         self._number += 1
         return bool(self._ready)

@@ -26,9 +26,9 @@ def record_result(name: str, problem: str) -> None:
     record(name, Result(time.time(), problem[:LONGEST]))
 
 
-def record(name: str, values: Sequence[object]) -> None:
+def record(name: str, values: Sequence[object], folder: Path | None = None) -> None:
     """A folder that cannot be written takes no backup either, and that raises its own alert."""
-    path = record_file(name)
+    path = record_file(name, folder)
     with suppress(OSError):
         create_private_folder(path.parent, parents=True)
         write_durably(path, json.dumps(values).encode())
@@ -52,5 +52,5 @@ def remove_record(name: str) -> None:
         remove_file(record_file(name))
 
 
-def record_file(name: str) -> Path:
-    return Path(settings.BACKUP_ROOT) / f"{PREFIX}{name}"
+def record_file(name: str, folder: Path | None = None) -> Path:
+    return Path(folder or settings.BACKUP_ROOT) / f"{PREFIX}{name}"

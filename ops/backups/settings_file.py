@@ -1,14 +1,15 @@
-"""Back up and restore the ``.env`` file. Does not read Django's settings, which may not exist yet."""
+"""Back up and restore the ``.env`` file. Preparing a restore reads no Django settings, which may not exist yet."""
 
 import os
 import re
 import sys
 from pathlib import Path
 
+from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
 from core.command_name import COMMAND
-from core.env_file import quoted, read_text, resolved, values_in
+from core.env_file import REFERENCE, quoted, read_text, resolved, values_in
 from core.paths import PROGRAM, settings_path
 from ops.backups import BackupError
 from ops.backups.archive import settings_in
@@ -16,6 +17,7 @@ from ops.backups.encryption import key_for
 from ops.backups.folders import write_durably
 
 KNOWN = re.compile(r"^(?:# )?([A-Z_]+)=", re.MULTILINE)
+FILE_KEY = "PORTAL_RESTORE_KEY"  # takes the key of the file to the command, so that it is asked for once
 
 
 def settings_in_use() -> str:
@@ -32,6 +34,10 @@ def with_environment(text: str) -> str:
     return "".join(f"{line}\n" for line in [*lines, *(f"{name}={quoted(os.environ[name])}" for name in others)])
 
 
+def has_our_key(backed_up_settings: str) -> bool:
+    return values_in(backed_up_settings).get("SECRET_KEY") in {settings.SECRET_KEY, *settings.SECRET_KEY_FALLBACKS}
+
+
 def write_settings(text: str, path: Path) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     write_durably(path, text.encode())
@@ -46,17 +52,34 @@ def prepare_restore(words: list[str]) -> list[str]:
     is_configured = path.is_file() or "SECRET_KEY" in os.environ
     file = next((Path(word) for word in words[2:] if not word.startswith("-")), None)
     if file is None and not is_configured:
-        sys.exit(f"Specify a backup file: {COMMAND} restore portal-….tar")
+        sys.exit(f"Specify a backup file: {COMMAND} restore portal-….sealed")
     if file is None or (is_configured and "--with-settings" not in words):
         return words
     try:
-        key = key_for(file, resolved("BACKUP_KEY"))
+        present = stored_key(path)
+        key = key_for(file, resolved("BACKUP_KEY"), present)
         found = values_in(settings_in(file, key))
     except (BackupError, ImproperlyConfigured) as error:
         sys.exit(f"Nothing was restored. {error}")
     for name, value in found.items():
         os.environ.setdefault(name, value)
-    if key:
-        os.environ["BACKUP_KEY"] = key
+    if kept := present or key:
+        os.environ["BACKUP_KEY"] = kept
+    os.environ[FILE_KEY] = key
     os.environ["ENV_FILE"] = os.devnull
     return [*words, f"--settings-to={path}"]
+
+
+def stored_key(path: Path) -> str:
+    """The backup key of the settings that a restore replaces. It stays, because the newest backups depend on it."""
+    try:
+        return resolve_key(values_in(read_text(path)))
+    except ImproperlyConfigured:  # a restore is the way to mend an unreadable file
+        return ""
+
+
+def resolve_key(values: dict[str, str]) -> str:
+    """The BACKUP_KEY of these settings. ``$OTHER`` stands for that setting's or variable's value."""
+    key = values.get("BACKUP_KEY", "")
+    reference = REFERENCE.fullmatch(key)
+    return (values | dict(os.environ)).get(reference[1], "") if reference else key

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_safe
 
 from core.admin.pages import frame
 from ops.monitoring import request_metrics
+from ops.monitoring.backup_key import check_paper
 from ops.monitoring.date_question import confirm_date
 from ops.monitoring.health_checks import lacks_monitor, read_all
 from ops.monitoring.readings import MAY_LOOK, Reading
@@ -77,4 +78,5 @@ def watch_urls(site: Any) -> list[Any]:
     return [
         path("watch/", site.admin_view(watch), name="watch"),
         path("watch/date/", site.admin_view(confirm_date), name="confirm_date"),
+        path("watch/key/", site.admin_view(check_paper), name="check_backup_key"),
     ]

@@ -1,7 +1,8 @@
 """The setup wizard, ``manage.py setup``: from an empty folder to a portal with its administrator and its cluster.
 
 ``wizard`` runs the ``steps``, which ask their ``questions`` through ``prompts``. ``database``, ``mail``, ``sms`` and
-``backup_copy`` test the answers, ``settings_file`` saves them, and ``finish`` continues with the new settings.
+``backup_copy`` test the answers, ``backup_key`` has a key written down, ``settings_file`` saves them all, and
+``finish`` continues with the new settings.
 """
 
 

@@ -1,29 +1,36 @@
 """Setup: ask an office for the folder of the backups' second copy, and test writing there."""
 
+from collections.abc import Sequence
 from pathlib import Path
 
 from django.utils.translation import gettext as _
 
 from core import system
+from core.hosting import is_hosted
 from core.paths import data_folder
 from ops.backups.folders import private_file
+from ops.backups.lost_data import find_backup_with_data, restore_command
 from ops.backups.second_copy import OWNER, is_claimed_by_another
+from ops.backups.settings_file import resolve_key
+from ops.hosting.restore_advice import restore_step
 from ops.setup import Problem
 from ops.setup.prompts import Talk
 
 QUESTION = "backup_copy"
 
 
-def ask_backup_copy(talk: Talk, known: dict[str, str]) -> dict[str, str]:
+def ask_backup_copy(talk: Talk, known: dict[str, str], *, has_data: bool) -> dict[str, str]:
     """The setting to write; nothing if it stays as it is. A script that names no folder needs no drive plugged in."""
     present = known.get("BACKUP_COPY", "")
     if not talk.is_asking and QUESTION not in talk.given and talk.ask(QUESTION) == present:
         return {}
-    backups = data_folder() / (known.get("BACKUP_ROOT") or "backups")
+    backups = backup_folder(known)
     values = {}
 
     def attempt() -> str:
         folder = talk.ask(QUESTION)
+        if not has_data and (advice := restore_advice([folder], known)):
+            raise Problem(advice)
         result = try_folder(Path(folder), backups) if folder else _("You can set up a second copy later.")
         if folder or present:
             values["BACKUP_COPY"] = folder
@@ -31,6 +38,28 @@ def ask_backup_copy(talk: Talk, known: dict[str, str]) -> dict[str, str]:
 
     talk.until_it_works(attempt, [QUESTION], skip=_("skip this step"))
     return values
+
+
+def backup_folder(known: dict[str, str]) -> Path:
+    return data_folder() / (known.get("BACKUP_ROOT") or "backups")
+
+
+def backup_folders(known: dict[str, str]) -> list[Path]:
+    copy = known.get("BACKUP_COPY")
+    return [backup_folder(known), *([Path(copy)] if copy else [])]
+
+
+def restore_advice(folders: Sequence[str | Path], known: dict[str, str]) -> str:
+    """For a database without data. Empty unless one of the folders has a backup with data."""
+    backup = find_backup_with_data(folders, resolve_key(known))
+    if backup is None:
+        return ""
+    words = _(
+        "The database has no data, but %(folder)s has backups. For a new portal, use another folder. To get the data "
+        "back, %(step)s"
+    )
+    step = restore_step(backup.place) if is_hosted() else _("run: %(command)s") % {"command": restore_command(backup)}
+    return words % {"folder": backup.place.parent, "step": step}
 
 
 def try_folder(folder: Path, backups: Path) -> str:

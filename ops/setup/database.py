@@ -38,6 +38,11 @@ class Found:
     administrators: int = 0
     cluster: str = ""
     sample_accounts: int = 0
+    has_accounts: bool = False
+
+    @property
+    def has_data(self) -> bool:
+        return bool(self.administrators or self.cluster or self.has_accounts)
 
 
 def postgres_url(*, host: str, port: str, name: str, user: str, password: str) -> str:
@@ -116,15 +121,16 @@ def creation(config: dict[str, Any]) -> str:
     return f"createdb {owner}--template=template0 --encoding=UTF8 --locale=C.UTF-8 {config['NAME']}"
 
 
-def what_is_there(ask: Callable[[str], Any]) -> tuple[int, str, int]:
-    """(administrators, name of the cluster, active sample accounts) of a portal whose tables are there already."""
+def what_is_there(ask: Callable[[str], Any]) -> tuple[int, str, int, bool]:
+    """The fields of ``Found`` after the version, for a portal whose tables are there already."""
     try:
         administrators = ask(COUNT_ADMINISTRATORS)[0]
         cluster = ask("SELECT name FROM council_cluster")
         samples = ask("SELECT count(*) FROM accounts_user WHERE is_sample AND is_active")[0]
+        account = ask("SELECT 1 FROM accounts_user LIMIT 1")
     except (sqlite3.Error, psycopg.Error):
-        return 0, "", 0
-    return administrators, cluster[0] if cluster else "", samples
+        return 0, "", 0, False
+    return administrators, cluster[0] if cluster else "", samples, account is not None
 
 
 def why_not_connected(said: str, config: dict[str, Any]) -> str:

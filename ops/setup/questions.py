@@ -33,6 +33,7 @@ QUESTIONS = {
             "keep": _("keep them and continue with what is missing"),
             "change": _("review them; a copy will be saved"),
             "stop": _("stop here"),
+            "key": _("show the backup key, or make one if there is none"),
         },
     ),
     "site": Question(
@@ -95,6 +96,9 @@ QUESTIONS = {
         lazy(backup_copy_question, str)(),
         parsers.read_folder,
         may_be_empty=True,
+    ),
+    "backup_key": Question(
+        _("Type the key from your paper, or “none” to leave the backups unencrypted"), variable="BACKUP_KEY"
     ),
     "admin_name": Question(_("First administrator: full name"), parsers.read_text),
     "admin": Question(_("First administrator: email address or mobile number"), parsers.read_person),

@@ -23,6 +23,12 @@ WEB_LOGIN = re.compile(r"(?<=://).*@")
 FIRST_LINE = "# See .env.example for what each setting means and for the other available settings.\n"
 
 
+def read(path: Path) -> str:
+    """A file that a power cut has filled with zeros is as lost as a missing one."""
+    is_zeroed = path.is_file() and not path.read_bytes().strip(b"\0 \r\n")
+    return "" if is_zeroed else read_text(path)
+
+
 def shown(text: str) -> list[str]:
     """The settings with secrets masked."""
     return [f"{name}={masked(name, value)}" for name, value in values_in(text).items()]
@@ -47,7 +53,7 @@ def changed(text: str, values: dict[str, str]) -> str:
 
 def write(path: Path, values: dict[str, str]) -> Path | None:
     """Write the settings, readable only by their owner. Returns the backup of the old file, if any."""
-    before = read_text(path)
+    before = read(path)
     copy = None
     if "SECRET_KEY" not in values_in(before) or not values_in(before)["SECRET_KEY"]:
         values = {"SECRET_KEY": secrets.token_urlsafe(50)} | values

@@ -11,6 +11,7 @@ import pytest
 from django.conf import settings
 
 from deploy.demo import is_ready
+from tests.support.backup_files import KEY, PERSIAN_KEY
 from tests.support.http_user import HttpUser
 from tests.support.live import free_port
 from tests.support.manual import code_blocks
@@ -52,7 +53,7 @@ class Computer:
         return done.stdout + done.stderr
 
     @contextmanager
-    def following(self, commands):
+    def following(self, commands, key):
         """Run the manual's lines, of which the last starts the portal. The package is installed already."""
         script = commands.replace(EXAMPLE_FOLDER, str(self.drive))
         script = script.replace("python3 -m venv .venv && ", "").replace('pip install "$clone"\n', "")
@@ -61,7 +62,7 @@ class Computer:
             process = subprocess.Popen(
                 ["bash", "-e", "-c", script],
                 cwd=self.home,
-                env=own_environment(HOME=str(self.home)),
+                env=own_environment(HOME=str(self.home), BACKUP_KEY=key),
                 stdin=subprocess.PIPE,
                 stdout=log,
                 stderr=log,
@@ -78,7 +79,7 @@ class Computer:
             process.wait(timeout=60)
 
     def copies(self):
-        return sorted(path.name for path in self.drive.glob("portal-*.tar"))
+        return sorted(path.name for path in self.drive.glob("portal-*.sealed"))
 
 
 def sign_in(port):
@@ -104,7 +105,7 @@ def test_office_survives_the_loss_of_its_disk(tmp_path):
     old.run("setup", "--no-input", *answers, "--cluster-name=Name", "--cluster-province=Yazd", ADMIN_PASSWORD=PASSWORD)
     old.drive.parent.mkdir()
 
-    with old.following(add_copy) as clerk:
+    with old.following(add_copy, KEY) as clerk:
         clerk.open("/en/admin/council/institution/add/")
         clerk.page.xpath("//select[@name='kind']")[0].value = "other"
         clerk.submit(name=INSTITUTION)
@@ -116,7 +117,7 @@ def test_office_survives_the_loss_of_its_disk(tmp_path):
     old.drive.parent.rename(new.drive.parent)
     shutil.rmtree(old.home)
 
-    with new.following(restore.replace("FILE.tar", copies[-1])) as clerk:
+    with new.following(restore.replace("FILE.sealed", copies[-1]), PERSIAN_KEY) as clerk:
         assert INSTITUTION in text_of(clerk, "/en/admin/council/institution/")
         assert "Second backup copy: Succeeded" in text_of(clerk, "/en/admin/watch/")
     assert new.copies()[:-1] == copies

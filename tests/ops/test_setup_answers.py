@@ -156,7 +156,7 @@ def test_a_database_is_tried_by_a_table_that_does_not_stay():
 
     found = try_database(database_url())
 
-    assert found == Found(found.version, administrators=1, cluster="")
+    assert found == Found(found.version, administrators=1, cluster="", has_accounts=True)
     assert connection.introspection.table_names() == before
 
 

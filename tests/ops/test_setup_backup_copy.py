@@ -7,7 +7,13 @@ from ops.setup import NOT_WORKING, Stop, backup_copy, parsers, steps, wizard
 from ops.setup.database import Found
 
 pytestmark = pytest.mark.usefixtures("english")
-FLAGS = {"site": "localhost", "database": "sqlite", "mail": "none", "sms": "none"}
+FLAGS = {
+    "site": "localhost",
+    "database": "sqlite",
+    "mail": "none",
+    "sms": "none",
+    "backup_key": "the key that is on paper",
+}
 
 
 @pytest.fixture(autouse=True)

@@ -25,6 +25,14 @@ signal.signal(signal.SIGHUP, signal.SIG_IGN)
 os.login_tty(0)
 os.execvp(sys.argv[1], sys.argv[1:])
 """
+# Stands in for the default browser, and notes the address that it was given.
+BROWSER = """
+import sys, threading
+with open("C:/opened.txt", "a") as file:
+    print(sys.argv[1], file=file)
+threading.Event().wait()
+"""
+REGISTER_BROWSER = r'reg add HKCR\http\shell\open\command /ve /f /d "C:\Python\pythonw.exe C:\browser.py %%1"'
 NUMBERS = count(1)
 
 

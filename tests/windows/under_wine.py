@@ -19,16 +19,18 @@ from core.ports import is_ready, require_free_port
 from core.system import EXAMPLES
 from tests.spreadsheets.workbooks import WRITERS, Page
 from tests.support import damage, package
+from tests.support.backup_files import KEY
 from tests.support.http_user import HttpUser
 from tests.support.images import image
 from tests.support.manual import code_blocks
 from tests.support.static_copy import Copy
-from tests.support.wine import DRIVE_C, PREFIX, PROFILE, Window, run
+from tests.support.wine import BROWSER, DRIVE_C, PREFIX, PROFILE, REGISTER_BROWSER, Window, run
 
 PORT = 8000
 SOURCE = PROFILE / "Downloads" / "cluster-portal"
 FOLDER = PROFILE / "my-cluster"
 USB = PREFIX / "usb"
+SET_KEY = f'set "BACKUP_KEY={KEY}"\n'
 OPENED = DRIVE_C / "opened.txt"
 INSTALL, DEMO, SETUP = code_blocks("README.md", "On Windows", "bat")
 ACTIVATE = EXAMPLES["activate"][1] + "\n"
@@ -52,19 +54,12 @@ ANSWERS = {
     "province or region": "یزد",
     "How far along": "",
 }
-BROWSER = """
-import sys, threading
-with open("C:/opened.txt", "a") as file:
-    print(sys.argv[1], file=file)
-threading.Event().wait()
-"""
 ROOTS = """
 import certifi, ssl
 trusted = set(ssl.create_default_context().get_ca_certs(binary_form=True))
 public = set(ssl.create_default_context(cafile=certifi.where()).get_ca_certs(binary_form=True))
 print("has all public roots:", len(public) > 100 and public <= trusted)
 """
-REGISTER_BROWSER = r'reg add HKCR\http\shell\open\command /ve /f /d "C:\Python\pythonw.exe C:\browser.py %%1"'
 MIGRATION = """
 from pathlib import Path
 from django.db import migrations
@@ -157,7 +152,7 @@ def list_plans(clerk):
 
 
 def newest_backup(folder):
-    return max(folder.glob("portal-*.tar"))
+    return max(folder.glob("portal-*"))
 
 
 def test_install():
@@ -269,7 +264,7 @@ def test_copy_for_a_website():
 
 def test_copy_on_a_usb_drive():
     (commands,) = manual("A copy on a USB drive")
-    run(ACTIVATE + commands, PROFILE)
+    run(ACTIVATE + SET_KEY + commands, PROFILE)
 
     assert newest_backup(USB / "portal").read_bytes() == newest_backup(FOLDER / "backups").read_bytes()
 
@@ -339,17 +334,17 @@ def test_backup_moves_to_linux_and_back(tmp_path):
     uploads = contents(FOLDER / "media" / "files")
     program = package.install(package.build(SOURCE, "wheel", tmp_path / "wheel"), tmp_path / "installed")
     for words in (["restore", newest_backup(USB / "portal")], ["backup"]):
-        done = package.call(program, *words, folder=tmp_path, BACKUP_COPY="", TEST_CLOCK_OFFSET="0")
+        done = package.call(program, *words, folder=tmp_path, BACKUP_COPY="", BACKUP_KEY=KEY, TEST_CLOCK_OFFSET="0")
         assert done.returncode == 0, done.stdout + done.stderr
     assert uploads
     assert contents(tmp_path / "media" / "files") == uploads
 
-    shutil.copy(newest_backup(tmp_path / "backups"), USB / "portal" / "FILE.tar")
+    shutil.copy(newest_backup(tmp_path / "backups"), USB / "portal" / "FILE.sealed")
     lost = FOLDER.rename(PROFILE / "lost")
     FOLDER.mkdir()
     (lost / ".venv").rename(FOLDER / ".venv")
     (commands,) = manual("Restoring on a new computer")
-    run(ACTIVATE + commands + "cluster-portal backup", PROFILE)
+    run(ACTIVATE + SET_KEY + commands + "cluster-portal backup", PROFILE)
 
     assert contents(FOLDER / "media" / "files") == uploads
     assert column("SELECT title FROM actionplans_actionplan") == [PLAN]
