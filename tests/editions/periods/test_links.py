@@ -39,6 +39,13 @@ def test_year_page_links_to_each_quarter(client, year):
     assert "Quarterly report: Winter 2024–2025" in response.text
 
 
+def test_year_page_offers_its_days_slides_and_picture(client, year):
+    found = links(client.get("/en/progress/1403/?as_of=1403-07-15").text).values()
+
+    assert "/en/progress/1403/state-slides.pdf?as_of=1403-07-15" in found
+    assert "/en/progress/1403/state.png?as_of=1403-07-15" in found
+
+
 def test_running_quarter_is_not_linked(client, year, time_machine):
     time_machine.move_to(at(day(9, 30)).timestamp())
 
