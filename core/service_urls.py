@@ -73,6 +73,8 @@ def mask_service_url(url: str) -> str:
         return HIDDEN
     login = f"{parts.user}:{HIDDEN}" if parts.password else parts.user
     location = QUERY_PASSWORD.sub(rf"\1{HIDDEN}", parts.location)
+    if "@" in location:  # what reads as a query may be the end of a password
+        return HIDDEN
     return f"{parts.scheme}://{login}@{location}" if login else f"{parts.scheme}://{location}"
 
 

@@ -47,7 +47,7 @@ def test_any_password_is_read_and_masked(seed):
         url = f"{scheme}://{user}:{typed}@{location}"
         parts = split_service_url(url)
         assert (parts.user, parts.password, parts.location) == (user, password, location)
-        assert mask_service_url(url) == f"{scheme}://{user}:{HIDDEN}@{location}"
+        assert mask_service_url(url) == (HIDDEN if "@" in location else f"{scheme}://{user}:{HIDDEN}@{location}")
 
 
 @pytest.mark.parametrize("password", ["Aa@123456#", "a?b=c", "?b=c", "a@?b=c", "a/b?c=d", "100%", "5%x"])
@@ -66,6 +66,7 @@ def test_database_address_keeps_its_meaning(url):
     "url",
     [
         "consolemail://",
+        "smtp://127.0.0.1:25",
         "filemail:////tmp/a@b",
         "smtps://a%40b.ir:p%23%2F%3F%5B%5D%25+@mail.example.ir:587",
         "smtp+ssl://a@b.ir:p@ss@mail.example.ir:465/",
@@ -96,6 +97,10 @@ def test_mistake_prints_no_password(read, form, scheme):
         read(url)
     assert "hush" not in "".join(traceback.format_exception(refusal.value))
     assert mask_service_url(url) == HIDDEN
+
+
+def test_password_like_a_query_is_masked():
+    assert mask_service_url("smtp+tls://info@a.ir:12?x=hush@mail.a.ir:587") == HIDDEN
 
 
 def test_password_in_a_query_is_masked():
