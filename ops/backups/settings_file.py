@@ -53,7 +53,8 @@ def prepare_restore(words: list[str]) -> list[str]:
     file = next((Path(word) for word in words[2:] if not word.startswith("-")), None)
     if file is None and not is_configured:
         sys.exit(f"Specify a backup file: {COMMAND} restore portal-….sealed")
-    if file is None or (is_configured and "--with-settings" not in words):
+    takes_settings = bool({"--with-settings", "--only-settings"} & set(words))
+    if file is None or (is_configured and not takes_settings):
         return words
     try:
         present = stored_key(path)
