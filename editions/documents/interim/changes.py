@@ -8,7 +8,9 @@ from enum import Enum
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from actionplans.domain.progress.facts import Unrated
 from actionplans.domain.progress.headline import Headline
+from actionplans.domain.progress.status_rules import FULL
 from editions.documents.interim.period import Period
 from editions.documents.interim.reading import Document
 from editions.domain.headlines import are_unverified, plan_headline, year_headline
@@ -24,7 +26,9 @@ class Reason(Enum):
     FIRST_VERIFIED = "first_verified"
     VERIFIED_LATE = "verified_late"
     NO_EARLIER_REPORT = "no_earlier_report"
+    OUTDATED = "outdated"
     NO_REPORT = "no_report"
+    FINISHED = "finished"
     STOPPED = "stopped"
 
 
@@ -36,6 +40,8 @@ LABELS = {
     Reason.FIRST_VERIFIED: pgettext_lazy("no change", "first verification"),
     Reason.VERIFIED_LATE: pgettext_lazy("no change", "earlier report not verified"),
     Reason.NO_EARLIER_REPORT: pgettext_lazy("no change", "no earlier report"),
+    Reason.OUTDATED: pgettext_lazy("no change", "earlier figure out of date"),
+    Reason.FINISHED: pgettext_lazy("no change", "no work was left"),
     Reason.NO_REPORT: pgettext_lazy("no change", "no report in this period"),
     Reason.STOPPED: "",  # its status says so
 }
@@ -47,9 +53,10 @@ SENTENCES = {
     Reason.FIRST_VERIFIED: _("Work was first verified in this period."),
     Reason.VERIFIED_LATE: _("The earlier figure leaves out reports that were not verified."),
     Reason.NO_EARLIER_REPORT: _("Work that was due earlier was first reported in this period."),
+    Reason.OUTDATED: _("Reports were overdue when the period began, so some of the work may be earlier."),
     Reason.NO_REPORT: _("No progress was reported in this period."),
 }
-SILENT = {Reason.NO_REPORT, Reason.STOPPED}  # such a plan adds nothing to the year's change
+SILENT = {Reason.NO_REPORT, Reason.FINISHED, Reason.STOPPED}  # such a plan adds nothing to the year's change
 
 
 @dataclass(frozen=True)
@@ -94,22 +101,38 @@ def plan_reasons(period: Period, plan: Document, earlier: Document | None) -> It
     elif earlier and earlier["reported"] is not None and activity_weights(earlier) != activity_weights(plan):
         yield Reason.REWEIGHTED
     if not period.reports[plan["key"]]:
-        yield Reason.STOPPED if plan["stopped_by"] else Reason.NO_REPORT
+        yield silence_reason(plan)
     elif period.has_verification and has_waiting_report(period, plan):
         yield Reason.AWAITING
     elif earlier:
         yield from earlier_reasons(earlier, plan)
 
 
+def silence_reason(plan: Document) -> Reason:
+    """A plan that owed no report is not said to lack one."""
+    if plan["stopped_by"]:
+        return Reason.STOPPED
+    return Reason.FINISHED if Decimal(plan["latest"] or 0) == FULL else Reason.NO_REPORT
+
+
 def earlier_reasons(earlier: Document, plan: Document) -> Iterator[Reason]:
     """Why the earlier figure may leave out work that was done by then."""
     before = plan_headline(earlier)
-    if before.leading is None and Decimal(earlier["planned"]):
+    had_no_report = before.leading is None and bool(Decimal(earlier["planned"]))
+    if had_no_report or has_late_first_report(earlier, plan):
         yield Reason.NO_EARLIER_REPORT
     elif before.is_unverified and plan["verified"] is not None:
         yield Reason.FIRST_VERIFIED
     elif before.latest is not None:
         yield Reason.VERIFIED_LATE
+    elif before.is_stale or before.status == Unrated.UPDATE_OVERDUE:
+        yield Reason.OUTDATED
+
+
+def has_late_first_report(earlier: Document, plan: Document) -> bool:
+    """Whether an activity of which progress was already expected reports some for the first time."""
+    owed = {row["key"] for row in earlier["activities"] if row["reported"] is None and Decimal(row["expected"])}
+    return any(row["key"] in owed and Decimal(row["reported"] or 0) for row in plan["activities"])
 
 
 def has_waiting_report(period: Period, plan: Document) -> bool:

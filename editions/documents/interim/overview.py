@@ -58,9 +58,14 @@ def year_lead(reader: Reader, period: Period) -> Lead:
         sentences=[*filter(None, [" ".join(filter(None, [*comparison, *caveats])), *last_lines])],
         figure=headline.leading_percent,
         name=f"{name} ({period_words.figure_kind(headline)})",
-        status=beside(status, period_words.expected_words(headline)),
+        status=status_line(status, period_words.expected_words(headline)),
         bar=ProgressColumns(reader).bar(headline),
     )
+
+
+def status_line(status: Cell, facts: Cell) -> Cell:
+    """With a dash, or “21.2 points behind” and “100% expected” would read as one phrase."""
+    return beside(status, quiet("–"), facts) if status and facts else status or facts
 
 
 def before_words(reader: Reader, change: Change) -> str:
@@ -82,8 +87,7 @@ def plan_rows(reader: Reader, period: Period, plans: list[Document]) -> list[Row
         headline = reader.headline(plan)
         change = plan_change(period, plan)
         facts = joined(period_words.expected_words(headline), *comparison_words(reader, change))
-        status = [reader.status_cell(plan), quiet(facts)]
-        lines = [beside(*status) if any(status) else "", quiet(reader.note(plan))]
+        lines = [status_line(reader.status_cell(plan), quiet(facts)), quiet(reader.note(plan))]
         row = Row(
             figure=headline.leading_percent or "—",
             title=beside(f"{reader.words.digits(plan['number'])}.", short_title(reader, plan)),

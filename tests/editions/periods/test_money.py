@@ -102,6 +102,7 @@ def test_funder_sees_only_its_plans(plans):
         assert "Project 1" in text
         assert "Project 2" not in text
         assert "whole cluster" in text
+    assert "Status report for Karun Bank, " in report_text(document)
     for text in detailed_texts(document):
         assert "Another" not in text
 

@@ -168,6 +168,37 @@ def test_one_late_start_spoils_the_years_change():
     assert changes(AUTUMN) == ["+20.0", [Reason.NO_EARLIER_REPORT], [Reason.NO_EARLIER_REPORT]]
 
 
+@pytest.mark.parametrize("record", [reported, verified])
+def test_lapse_is_not_one_months_work(record):
+    activity = work()
+    record(activity, 5, day(2, 31))
+    record(activity, 70, day(9, 30))
+
+    assert changes((day(9, 1), day(9, 30))) == [[Reason.OUTDATED], [Reason.OUTDATED]]
+
+
+def test_springs_activity_is_not_autumns_work():
+    one, other = pair(finish=day(3, 31))
+    reported(one, 5, day(6, 30))
+    reported(other, 100, day(9, 30))
+
+    assert changes(AUTUMN) == [[Reason.NO_EARLIER_REPORT], [Reason.NO_EARLIER_REPORT]]
+
+
+def test_activity_that_had_just_begun_owed_no_report():
+    one, other = pair(start=day(6, 25))
+    reported(one, 50, day(6, 31))
+    reported(other, 40, day(9, 30))
+
+    assert changes(AUTUMN) == ["+20.0", "+20.0"]
+
+
+def test_finished_plan_lacks_no_report():
+    reported(work(), 100, day(6, 31))
+
+    assert changes(AUTUMN)[0] == [Reason.FINISHED]
+
+
 def test_work_that_starts_in_the_period_has_a_change():
     reported(work(start=day(7, 1)), 40, day(9, 30))
 
