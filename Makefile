@@ -122,6 +122,7 @@ bench: .venv/.installed-dev ## run the benchmarks
 	$(PYTHON) -m benchmarks.exports
 	$(PYTHON) -m benchmarks.letters
 	$(PYTHON) -m benchmarks.photos
+	$(PYTHON) -m benchmarks.period_report
 	$(PYTHON) -m benchmarks.plan_document
 	$(PYTHON) -m benchmarks.static_copy
 	$(PYTHON) -m benchmarks.growth

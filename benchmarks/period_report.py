@@ -1,0 +1,81 @@
+"""A quarter's files for nine plans and for ninety, each with four activities and two indicators, reported monthly.
+
+Run as ``python -m benchmarks.period_report``, on a database of its own. Aims: nine plans take under a second, and
+ninety at most ten times as long.
+"""
+
+import os
+import time
+from collections.abc import Callable
+from decimal import Decimal
+
+os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
+
+import django
+
+django.setup()
+
+from django.core.management import call_command
+
+from benchmarks.aims import report_aim
+from council.models import ProgramYear
+from editions.documents.interim import files
+from editions.documents.interim.period import period_document
+from editions.documents.interim.reading import Document
+from persian.jalali import month_bounds, quarter_bounds
+from tests.support import build
+
+SECONDS = 1
+GROWTH = 10
+WRITERS = {
+    "PDF": files.state_pdf,
+    "Word": files.state_word,
+    "slides": files.state_slides,
+    "picture": files.state_picture,
+}
+
+
+def main() -> None:
+    call_command("prepare_database", verbosity=0)
+    year = build.year()
+    for write in WRITERS.values():  # loads the libraries
+        measure(write, year)
+    add_plans(year, 9)
+    nine = {name: measure(write, year) for name, write in WRITERS.items()}
+    add_plans(year, 81)
+    for name, write in WRITERS.items():
+        report_aim(f"{name}, nine plans", nine[name], SECONDS, " s")
+        report_aim(f"{name}, ninety plans", measure(write, year), round(nine[name] * GROWTH, 1), " s")
+
+
+def add_plans(year: ProgramYear, count: int) -> None:
+    """Every third plan is late."""
+    decision = build.adopted_decision()
+    clerk = build.user()
+    for _plan in range(count):
+        plan = build.plan(year=year, weight=Decimal(1))
+        activities = [build.activity(plan, weight=Decimal(25), finish=year.end.replace(day=1)) for _step in range(4)]
+        indicators = [build.indicator(plan) for _step in range(2)]
+        build.approve(plan, decision)
+        line = build.funding(plan, approved=10**9, institution=build.institution("parks"), decision=decision)
+        pace = 9 if plan.number % 3 else 5
+        for month in range(1, 10):
+            _first, last = month_bounds(year.year, month)
+            build.payment(line, paid_on=last, by=clerk)
+            for activity in activities:
+                text = f"جلسه {month} درباره {activity.title} از {plan.title} با مدیران واحدها برگزار شد."
+                build.entry(activity, Decimal(month * pace), last, by=clerk, narrative=text)
+            for indicator in indicators:
+                build.reading(indicator, Decimal(month * plan.number), last, by=clerk)
+
+
+def measure(write: Callable[[Document], bytes], year: ProgramYear) -> float:
+    """Seconds of processor time for reading and writing. One run, because Typst reuses the layout of an earlier one."""
+    first, last = quarter_bounds(year.year, 3)
+    started = time.process_time()
+    write(period_document(year, first=first, last=last))
+    return time.process_time() - started
+
+
+if __name__ == "__main__":
+    main()
