@@ -30,10 +30,11 @@ os._exit(0)
 """
 # The only service writes, and is ended with its connection open.
 LAUNCH = """
-import sys
+import signal, sys
 from cluster_portal import launcher
 from core import processes, system
 
+signal.signal(signal.SIGHUP, signal.SIG_DFL)  # the tests themselves may run under nohup
 system.IS_WINDOWS = sys.argv[1] == "windows"
 processes.END_WITHIN = 0
 launcher.SERVICES = {"writer": (sys.executable, "-c", sys.argv[2], "db.sqlite3", "600")}
