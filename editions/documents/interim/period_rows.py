@@ -58,8 +58,9 @@ def delays(period: Period) -> list[Delay]:
 
 
 def is_short(activity: Document) -> bool:
-    """By its latest figure, because work that waits for verification is not late."""
-    return Decimal(activity["latest"] or 0) < Decimal(activity["expected"])
+    """By its latest figure, because waiting work is not late. Undated work is due only at the year's end."""
+    is_compared = activity["has_schedule"] or activity["missed_deadline"]
+    return is_compared and Decimal(activity["latest"] or 0) < Decimal(activity["expected"])
 
 
 def work_done(period: Period, plan: Document) -> list[WorkDone]:

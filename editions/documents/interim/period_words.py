@@ -31,11 +31,11 @@ def joined(*facts: str) -> str:
 def title(reader: Reader, period: Period) -> str:
     if not period.is_comparison:
         return _("Cluster status report as of %(day)s") % {"day": reader.day(period.last)}
-    days = {"first": reader.day(period.first), "last": reader.day(period.last)}
+    names = {"first": reader.day(period.first), "last": reader.day(period.last)}
     if period.funder:
-        days["funder"] = reader.listed([reader.institution(period.funder)])
-        return _("Status report for %(funder)s, %(first)s to %(last)s") % days
-    return _("Cluster status report, %(first)s to %(last)s") % days
+        names["funder"] = reader.listed([reader.institution(period.funder)])
+        return _("Status report for %(funder)s, %(first)s to %(last)s") % names
+    return _("Cluster status report, %(first)s to %(last)s") % names
 
 
 def days(reader: Reader, period: Period) -> str:

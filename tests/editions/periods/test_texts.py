@@ -170,6 +170,15 @@ def test_waiting_work_is_not_late():
     assert late_titles() == ["Second task"]
 
 
+def test_undated_work_is_never_short():
+    dated, undated = pair(finish=day(12, 30))
+    verified(dated, 5, day(9, 1))
+    verified(undated, 50, day(9, 1))
+    reported(undated, 30, day(9, 30), fall_reason="Counted again")
+
+    assert late_titles() == ["First task"]
+
+
 def test_stopped_plan_has_no_late_activities():
     activity = work()
     reported(activity, 10, day(4, 30))
