@@ -60,12 +60,17 @@ def ask_key(path: Path) -> str:
     prompt = "Backup key, from your paper: "
     try:
         while typed := input(prompt):
-            if fitting := next((key for key in (standard_key(typed), typed, typed.strip()) if opens(path, key)), ""):
+            if fitting := fitting_spelling(path, typed):
                 return fitting
             prompt = "That key does not open this backup. Type it again, or press Enter to stop: "
     except EOFError:
         pass
     raise BackupError("The backup cannot be opened without its key.")
+
+
+def fitting_spelling(path: Path, typed: str) -> str:
+    """The typed key as it should be stored; empty if it does not open the file."""
+    return next((key for key in (standard_key(typed), typed, typed.strip()) if opens(path, key)), "")
 
 
 def opens(path: Path, typed: str) -> bool:

@@ -2,7 +2,7 @@
 
 ``wizard`` runs the ``steps``, which ask their ``questions`` through ``prompts``. ``database``, ``mail``, ``sms`` and
 ``backup_copy`` test the answers, ``backup_key`` has a key written down, ``settings_file`` saves them all, and
-``finish`` continues with the new settings.
+``finish`` continues with the new settings. ``lost_settings`` first looks for missing ones in a backup.
 """
 
 

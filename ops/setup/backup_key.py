@@ -98,7 +98,7 @@ def ask_new_key(talk: Talk, known: Settings) -> Settings:
     while True:
         show(talk, new)
         typed = input(f"{QUESTIONS[QUESTION].text}: ")
-        if plain(typed).lower() == DECLINE:
+        if is_declining(typed):
             return decline(talk)
         if is_same_key(typed, new) or (sealed and opens(sealed, typed)):
             break
@@ -107,6 +107,10 @@ def ask_new_key(talk: Talk, known: Settings) -> Settings:
     record_paper_check(key, backup_folder(known))
     talk.say(f"  ✓ {_('The key on your paper is right.')}")
     return {KEY: key, DECLINED: ""}
+
+
+def is_declining(typed: str) -> bool:
+    return plain(typed).lower() == DECLINE
 
 
 def newest_sealed(known: Settings) -> Path | None:

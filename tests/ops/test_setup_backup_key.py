@@ -173,9 +173,10 @@ def test_script_is_never_given_a_new_key(session):
 
 
 def test_earlier_key_is_taken_from_its_paper(session, drive, backup_folder):
+    write_settings(session)
     write_backup_file(backup_folder, key=OTHER_KEY)
 
-    session([drive, "not that key at all", OTHER_KEY], **FLAGS)
+    session([drive, "not that key at all", OTHER_KEY], existing="change", **FLAGS)
 
     assert stored(session) == OTHER_KEY
 

@@ -1,0 +1,120 @@
+"""Setup takes a lost ``.env`` from the newest backup, so that the secret key and the backup key stay."""
+
+import pytest
+
+from core.env_file import read_text, values_in
+from ops.backups.paper import is_paper_check_due
+from ops.setup import INTERRUPTED, Stop, backup_copy, bootstrap, steps
+from ops.setup.database import Found
+from tests.support.backup_files import KEY, OTHER_KEY, PERSIAN_KEY, write_backup_file
+
+pytestmark = pytest.mark.usefixtures("english")
+FLAGS = {"site": "localhost", "database": "sqlite", "mail": "none", "sms": "none"}
+LOST = "SECRET_KEY=old\nSECRET_KEY_FALLBACKS=older\nSITE_URL=http://localhost:8140\nMAIL_PER_HOUR=40\n"
+CONSEQUENCE = "authenticator apps and links already sent stop working"
+
+
+@pytest.fixture(autouse=True)
+def working_portal(monkeypatch, tmp_path):
+    monkeypatch.setattr(steps, "try_database", lambda _url: Found("SQLite", administrators=1, cluster="Cluster"))
+    monkeypatch.setattr(backup_copy, "data_folder", lambda: tmp_path)
+
+
+def stored(session):
+    return values_in(read_text(session.notes.file))
+
+
+def output(session):
+    return "\n".join(session.notes.said)
+
+
+@pytest.mark.parametrize("is_asking", [True, False])
+@pytest.mark.parametrize("left", [None, b"", bytes(300), b"SECRET_KEY=\n"])
+def test_plain_backup_gives_the_settings(session, backup_folder, is_asking, left):
+    write_backup_file(backup_folder, settings=LOST)
+    if left is not None:
+        session.notes.file.write_bytes(left)
+
+    session(["", "", "", "", ""], is_asking=is_asking)
+
+    assert values_in(LOST).items() <= stored(session).items()
+
+
+def test_answers_and_remaining_lines_win(session, backup_folder):
+    write_backup_file(backup_folder, settings=LOST)
+    session.notes.file.write_text("MAIL_PER_HOUR=90\n")
+
+    session([""], **FLAGS)
+
+    assert stored(session)["SITE_URL"] == "http://localhost:8000"
+    assert stored(session)["MAIL_PER_HOUR"] == "90"
+
+
+def test_paper_opens_a_sealed_backup(session, backup_folder, tmp_path):
+    write_backup_file(backup_folder, key=KEY, settings=f"{LOST}BACKUP_COPY={tmp_path}/USB\n")
+
+    session(["", OTHER_KEY, PERSIAN_KEY, ""], **FLAGS)
+
+    assert output(session).count("That key does not open the backup") == 2
+    assert stored(session)["SECRET_KEY"] == "old"
+    assert stored(session)["BACKUP_KEY"] == KEY
+    assert stored(session)["BACKUP_COPY"] == f"{tmp_path}/USB"
+    assert not is_paper_check_due(KEY)
+
+
+def test_script_gives_the_key(session, backup_folder):
+    write_backup_file(backup_folder, key=KEY, settings=LOST)
+
+    session(is_asking=False, backup_key=KEY, **FLAGS)
+
+    assert stored(session)["SECRET_KEY"] == "old"
+    assert stored(session)["BACKUP_KEY"] == KEY
+    assert CONSEQUENCE not in output(session)
+
+
+@pytest.mark.parametrize("is_asking", [True, False])
+def test_setup_goes_on_without_the_paper(session, backup_folder, is_asking):
+    write_backup_file(backup_folder, day=1, settings="SECRET_KEY=replaced\n")
+    write_backup_file(backup_folder, day=2, key=KEY, settings=LOST)
+
+    session(["none", ""], is_asking=is_asking, **FLAGS)
+
+    assert CONSEQUENCE in output(session)
+    assert len(stored(session)["SECRET_KEY"]) > 50
+
+
+def test_nothing_is_written_while_she_looks_for_the_paper(session, backup_folder):
+    write_backup_file(backup_folder, key=KEY, settings=LOST)
+
+    with pytest.raises(Stop) as stop:
+        session([], **FLAGS)
+
+    assert stop.value.code == INTERRUPTED
+    assert not session.notes.file.exists()
+
+
+def test_damaged_backup_is_named(session, backup_folder):
+    file = write_backup_file(backup_folder, settings=LOST)
+    file.write_bytes(b"not a backup")
+
+    session([""], **FLAGS)
+
+    assert f"The settings could not be read from {file}" in output(session)
+    assert len(stored(session)["SECRET_KEY"]) > 50
+
+
+def test_developers_settings_are_not_taken(session, backup_folder):
+    write_backup_file(backup_folder, settings="DEBUG=1\n")
+
+    session([""], **FLAGS)
+
+    assert "DEBUG" not in stored(session)
+
+
+def test_settings_in_the_environment_are_not_lost(session, backup_folder):
+    write_backup_file(backup_folder, settings=LOST)
+    bootstrap.given["SECRET_KEY"] = "from the environment"
+
+    session([""], **FLAGS)
+
+    assert "MAIL_PER_HOUR" not in stored(session)
