@@ -62,6 +62,24 @@ def test_paper_opens_a_sealed_backup(session, backup_folder, tmp_path):
     assert not is_paper_check_due(KEY)
 
 
+def test_remaining_key_opens_the_backup(session, backup_folder):
+    write_backup_file(backup_folder, key=KEY, settings=LOST)
+    session.notes.file.write_text(f"BACKUP_KEY={KEY}\n")
+
+    session([""], **FLAGS)
+
+    assert stored(session)["SECRET_KEY"] == "old"
+
+
+def test_declined_key_stays_declined(session, backup_folder, tmp_path):
+    write_backup_file(backup_folder, settings=f"{LOST}BACKUP_COPY={tmp_path}/USB\nBACKUP_UNENCRYPTED=1\n")
+
+    session([""], **FLAGS)
+
+    assert stored(session)["BACKUP_UNENCRYPTED"] == "1"
+    assert "BACKUP_KEY" not in stored(session)
+
+
 def test_script_gives_the_key(session, backup_folder):
     write_backup_file(backup_folder, key=KEY, settings=LOST)
 
