@@ -126,6 +126,18 @@ def settings_in(path: Path, key: str) -> str:
     return b"".join(content).decode()
 
 
+def verified_settings(path: Path, key: str) -> str:
+    """The text of the settings, if it has the manifest's hash. Reads the whole file, and needs no free space."""
+    found = {name: b"".join(content) for name, content in parts(path, key) if name in (SETTINGS, MANIFEST)}
+    try:
+        is_intact = json.loads(found[MANIFEST])["sha256"][SETTINGS] == hashlib.sha256(found[SETTINGS]).hexdigest()
+    except (KeyError, ValueError) as error:
+        raise BackupError(DAMAGED) from error
+    if not is_intact:
+        raise BackupError(DAMAGED)
+    return found[SETTINGS].decode()
+
+
 def checked(path: Path, key: str, folder: Path) -> dict[str, Any]:
     """Verify all hashes and return the manifest. Extracts everything but the uploads into ``folder``."""
     found: dict[str, str] = {}

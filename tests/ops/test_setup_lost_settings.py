@@ -4,7 +4,7 @@ import pytest
 
 from core.env_file import read_text, values_in
 from ops.backups.paper import is_paper_check_due
-from ops.setup import INTERRUPTED, Stop, backup_copy, bootstrap, steps
+from ops.setup import INTERRUPTED, Stop, backup_copy, bootstrap, steps, wizard
 from ops.setup.database import Found
 from tests.support.backup_files import KEY, OTHER_KEY, PERSIAN_KEY, write_backup_file
 
@@ -16,7 +16,9 @@ CONSEQUENCE = "authenticator apps and links already sent stop working"
 
 @pytest.fixture(autouse=True)
 def working_portal(monkeypatch, tmp_path):
-    monkeypatch.setattr(steps, "try_database", lambda _url: Found("SQLite", administrators=1, cluster="Cluster"))
+    found = Found("SQLite", administrators=1, cluster="Cluster")
+    monkeypatch.setattr(steps, "try_database", lambda _url: found)
+    monkeypatch.setattr(wizard, "try_database", lambda _url: found)
     monkeypatch.setattr(backup_copy, "data_folder", lambda: tmp_path)
 
 
@@ -35,19 +37,46 @@ def test_plain_backup_gives_the_settings(session, backup_folder, is_asking, left
     if left is not None:
         session.notes.file.write_bytes(left)
 
-    session(["", "", "", "", ""], is_asking=is_asking)
+    session([""], is_asking=is_asking)
 
     assert values_in(LOST).items() <= stored(session).items()
 
 
-def test_answers_and_remaining_lines_win(session, backup_folder):
+def test_servers_settings_are_kept_without_a_question(session, backup_folder):
+    text = "SECRET_KEY=old\nSITE_URL=https://portal.example.ir\nALLOWED_HOSTS=portal.example.ir,www.example.ir\n"
+    write_backup_file(backup_folder, settings=text)
+
+    session()
+
+    assert stored(session) == values_in(text)
+
+
+def test_copied_template_gives_way(session, backup_folder):
     write_backup_file(backup_folder, settings=LOST)
-    session.notes.file.write_text("MAIL_PER_HOUR=90\n")
+    session.notes.file.write_text(bootstrap.EXAMPLE.read_text())
+
+    session([""])
+
+    assert values_in(LOST).items() <= stored(session).items()
+
+
+def test_flags_change_the_recovered_settings(session, backup_folder):
+    write_backup_file(backup_folder, settings=LOST)
 
     session([""], **FLAGS)
 
     assert stored(session)["SITE_URL"] == "http://localhost:8000"
-    assert stored(session)["MAIL_PER_HOUR"] == "90"
+    assert stored(session)["SECRET_KEY"] == "old"
+
+
+def test_found_paper_beats_the_interrupted_answers(session, backup_folder):
+    write_backup_file(backup_folder, key=KEY, settings=LOST)
+    with pytest.raises(Stop):
+        session(["none", "", ""])
+
+    session([KEY, "", "", "", "", ""], existing="change")
+
+    assert values_in(LOST).items() <= stored(session).items()
 
 
 def test_paper_opens_a_sealed_backup(session, backup_folder, tmp_path):
@@ -90,12 +119,21 @@ def test_script_gives_the_key(session, backup_folder):
     assert CONSEQUENCE not in output(session)
 
 
-@pytest.mark.parametrize("is_asking", [True, False])
-def test_setup_goes_on_without_the_paper(session, backup_folder, is_asking):
+def test_scripts_mistyped_key_changes_nothing(session, backup_folder):
+    write_backup_file(backup_folder, key=KEY, settings=LOST)
+
+    with pytest.raises(Stop, match="BACKUP_KEY does not open"):
+        session(is_asking=False, backup_key=OTHER_KEY, **FLAGS)
+
+    assert not session.notes.file.exists()
+
+
+@pytest.mark.parametrize("how", [{}, {"is_asking": False}, {"is_asking": False, "backup_key": "none"}])
+def test_setup_goes_on_without_the_paper(session, backup_folder, how):
     write_backup_file(backup_folder, day=1, settings="SECRET_KEY=replaced\n")
     write_backup_file(backup_folder, day=2, key=KEY, settings=LOST)
 
-    session(["none", ""], is_asking=is_asking, **FLAGS)
+    session(["none", ""], **how, **FLAGS)
 
     assert CONSEQUENCE in output(session)
     assert len(stored(session)["SECRET_KEY"]) > 50
@@ -111,14 +149,53 @@ def test_nothing_is_written_while_she_looks_for_the_paper(session, backup_folder
     assert not session.notes.file.exists()
 
 
-def test_damaged_backup_is_named(session, backup_folder):
-    file = write_backup_file(backup_folder, settings=LOST)
-    file.write_bytes(b"not a backup")
+@pytest.mark.parametrize(
+    ("key", "damage"),
+    [
+        ("", lambda content: content.replace(b"KEY=old\n", b"KEY=olx\n")),
+        ("", lambda content: content.replace(b"KEY=old\n", b"KEY=ol\xe4\n")),
+        ("", lambda content: content.replace(b'"sha256"', b"garbage!")),
+        (KEY, lambda content: bytes(len(content))),
+        (KEY, lambda content: content[:-100]),
+    ],
+)
+def test_damaged_backup_is_skipped(session, backup_folder, key, damage):
+    write_backup_file(backup_folder, day=1, key=key, settings=LOST)
+    file = write_backup_file(backup_folder, day=2, key=key, settings=LOST)
+    file.write_bytes(damage(file.read_bytes()))
 
-    session([""], **FLAGS)
+    session([key, ""])
 
-    assert f"The settings could not be read from {file}" in output(session)
-    assert len(stored(session)["SECRET_KEY"]) > 50
+    assert f"{file} cannot be read" in output(session)
+    assert stored(session)["SECRET_KEY"] == "old"
+
+
+def test_without_a_backup_she_is_told_before_anything_is_written(session, backup_folder):
+    with pytest.raises(Stop):
+        session([], **FLAGS)
+
+    assert CONSEQUENCE in output(session)
+    assert "restore --only-settings FILE" in output(session)
+    assert not session.notes.file.exists()
+
+
+def test_new_portal_has_lost_nothing(session, backup_folder, monkeypatch):
+    monkeypatch.setattr(steps, "try_database", lambda _url: Found("SQLite"))
+
+    with pytest.raises(Stop):
+        session([], **FLAGS)
+
+    assert CONSEQUENCE not in output(session)
+
+
+def test_lost_database_still_leads_to_the_restore(session, backup_folder, monkeypatch):
+    monkeypatch.setattr(wizard, "try_database", lambda _url: Found("SQLite"))
+    write_backup_file(backup_folder, settings=LOST)
+
+    with pytest.raises(Stop, match="The database has no data"):
+        session()
+
+    assert not session.notes.file.exists()
 
 
 def test_developers_settings_are_not_taken(session, backup_folder):
