@@ -14,6 +14,7 @@ from actionplans.domain.progress.status_rules import FULL
 from editions.documents.interim.period import Period
 from editions.documents.interim.reading import Document
 from editions.domain.headlines import are_unverified, plan_headline, year_headline
+from editions.domain.told import reading_day
 from persian.numbers import percent, points_between
 
 
@@ -105,7 +106,7 @@ def plan_reasons(period: Period, plan: Document, earlier: Document | None) -> It
     elif period.has_verification and has_waiting_report(period, plan):
         yield Reason.AWAITING
     elif earlier:
-        yield from earlier_reasons(earlier, plan)
+        yield from earlier_reasons(period, earlier, plan)
 
 
 def silence_reason(plan: Document) -> Reason:
@@ -115,7 +116,7 @@ def silence_reason(plan: Document) -> Reason:
     return Reason.FINISHED if Decimal(plan["latest"] or 0) == FULL else Reason.NO_REPORT
 
 
-def earlier_reasons(earlier: Document, plan: Document) -> Iterator[Reason]:
+def earlier_reasons(period: Period, earlier: Document, plan: Document) -> Iterator[Reason]:
     """Why the earlier figure may leave out work that was done by then."""
     before = plan_headline(earlier)
     had_no_report = before.leading is None and bool(Decimal(earlier["planned"]))
@@ -123,16 +124,37 @@ def earlier_reasons(earlier: Document, plan: Document) -> Iterator[Reason]:
         yield Reason.NO_EARLIER_REPORT
     elif before.is_unverified and plan["verified"] is not None:
         yield Reason.FIRST_VERIFIED
-    elif before.latest is not None:
+    elif has_late_verification(earlier, plan):
         yield Reason.VERIFIED_LATE
-    elif before.is_stale or before.status == Unrated.UPDATE_OVERDUE:
+    elif before.is_stale or before.status == Unrated.UPDATE_OVERDUE or has_lapse(period, earlier, plan):
         yield Reason.OUTDATED
 
 
 def has_late_first_report(earlier: Document, plan: Document) -> bool:
     """Whether an activity of which progress was already expected reports some for the first time."""
-    owed = {row["key"] for row in earlier["activities"] if row["reported"] is None and Decimal(row["expected"])}
-    return any(row["key"] in owed and Decimal(row["reported"] or 0) for row in plan["activities"])
+    return any(then["reported"] is None and Decimal(then["expected"]) for then in advanced(earlier, plan, "reported"))
+
+
+def has_late_verification(earlier: Document, plan: Document) -> bool:
+    """Whether an activity's verified figure has taken in work that was reported, but waiting, before the period."""
+    rows = advanced(earlier, plan, "verified")
+    return any(share(then, "latest") > share(then, "verified") for then in rows)
+
+
+def has_lapse(period: Period, earlier: Document, plan: Document) -> bool:
+    """Whether an activity advanced whose last report was no longer current when the period began."""
+    rows = [then for then in advanced(earlier, plan, "latest") if then["reported_entry"] and Decimal(then["expected"])]
+    return any(reading_day(then["reported_entry"]) < period.earlier_cutoff for then in rows)
+
+
+def advanced(earlier: Document, plan: Document, figure: str) -> list[Document]:
+    """The activities whose figure of this name rose in the period, as they were before it."""
+    now = {row["key"]: share(row, figure) for row in plan["activities"]}
+    return [then for then in earlier["activities"] if now.get(then["key"], 0) > share(then, figure)]
+
+
+def share(activity: Document, figure: str) -> Decimal:
+    return Decimal(activity[figure] or 0)
 
 
 def has_waiting_report(period: Period, plan: Document) -> bool:

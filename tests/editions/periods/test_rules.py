@@ -139,13 +139,41 @@ def test_first_verification_of_another_plan_counts():
     assert changes(AUTUMN) == [[Reason.NO_REPORT], "+20.0", [Reason.FIRST_VERIFIED]]
 
 
-def test_summers_waiting_work_is_not_autumns():
+@pytest.mark.parametrize("month", [2, 5], ids=["outdated", "current"])
+def test_summers_waiting_work_is_not_autumns(month):
     activity = work()
-    verified(activity, 10, day(2, 31))
+    verified(activity, 10, day(month, 31))
     reported(activity, 60, day(6, 31))
     verified(activity, 70, day(9, 30))
 
     assert changes(AUTUMN) == [[Reason.VERIFIED_LATE], [Reason.VERIFIED_LATE]]
+
+
+def test_one_activitys_waiting_work_is_enough():
+    one, other = pair()
+    verified(one, 90, day(6, 31))
+    reported(other, 60, day(6, 31))
+    verified(other, 60, day(9, 30))
+
+    assert changes(AUTUMN) == [[Reason.VERIFIED_LATE], [Reason.VERIFIED_LATE]]
+
+
+def test_report_that_still_waits_is_in_neither_figure():
+    one, other = pair()
+    verified(one, 50, day(6, 31))
+    reported(other, 60, day(6, 31))
+    verified(one, 70, day(9, 30))
+
+    assert changes(AUTUMN) == ["+10.0", "+10.0"]
+
+
+def test_waiting_report_of_the_same_figure_is_harmless():
+    activity = work()
+    verified(activity, 40, day(5, 31))
+    reported(activity, 40, day(6, 31))
+    verified(activity, 70, day(9, 30))
+
+    assert changes(AUTUMN) == ["+30.0", "+30.0"]
 
 
 def test_late_start_claims_no_change():
@@ -175,6 +203,27 @@ def test_lapse_is_not_one_months_work(record):
     record(activity, 70, day(9, 30))
 
     assert changes((day(9, 1), day(9, 30))) == [[Reason.OUTDATED], [Reason.OUTDATED]]
+
+
+@pytest.mark.parametrize("record", [reported, verified])
+@pytest.mark.parametrize(("percent", "expected"), [(90, [Reason.OUTDATED]), (5, "+5.0")])
+def test_one_activitys_lapse_counts_if_it_moved(record, percent, expected):
+    steady, lapsed = pair()
+    record(lapsed, 5, day(1, 31))
+    record(steady, 80, day(8, 30))
+    record(steady, 90, day(9, 30))
+    record(lapsed, percent, day(9, 30))
+
+    assert changes((day(9, 1), day(9, 30))) == [expected, expected]
+
+
+def test_old_zero_before_the_start_is_no_lapse():
+    steady, later = pair(start=day(7, 1))
+    reported(later, 0, day(1, 31))
+    reported(steady, 50, day(6, 31))
+    reported(later, 40, day(9, 30))
+
+    assert changes(AUTUMN) == ["+20.0", "+20.0"]
 
 
 def test_springs_activity_is_not_autumns_work():

@@ -7,7 +7,7 @@ import pytest
 from actionplans.hooks.public_content import REPORT
 from actionplans.models import Baseline, BaselineActivity, Verification
 from editions.documents.interim.files import state_word
-from editions.documents.interim.period import Period
+from editions.documents.interim.period import Period, period_document
 from editions.documents.interim.period_rows import delays, measured
 from filing.withholding.services import withhold
 from tests.council.build_minutes import FAR
@@ -15,6 +15,7 @@ from tests.editions.periods.build_periods import (
     AUTUMN,
     QUARTERS,
     SUMMER,
+    WINTER,
     approval,
     decided,
     detailed_texts,
@@ -266,6 +267,47 @@ def test_each_decision_is_in_one_quarter():
     texts = [[row["text"]["en"] for row in period_of(days).decisions()] for days in QUARTERS]
 
     assert texts == [["The plans are approved."], ["Last of summer"], ["First of autumn"], []]
+
+
+def test_decision_belongs_to_the_day_of_its_adoption():
+    work()
+    next_year = build.year(1404)
+    nowruz = next_year.start
+    early = build.meeting(year=next_year, held_on=day(12, 20))
+    late = build.meeting(year=build.year(), held_on=nowruz)
+    build.adopted_decision(build.agenda_item(early), text_en="Next year’s plans")
+    build.adopted_decision(build.agenda_item(late), text_en="Last year’s report")
+
+    periods = [period_of(WINTER), Period(period_document(next_year, first=nowruz, last=nowruz))]
+
+    texts = [[row["text"]["en"] for row in period.decisions()] for period in periods]
+    assert texts == [["Next year’s plans"], ["Last year’s report"]]
+
+
+def test_sample_decision_of_another_year_stays_out():
+    work()
+    meeting = build.meeting(year=build.year(1404), held_on=day(12, 20))
+    build.adopted_decision(build.agenda_item(meeting), is_sample=True)
+
+    assert period_of(WINTER).decisions() == []
+
+
+@pytest.mark.parametrize("fate", ["returned", "replaced", "withheld", "superseded", "later"])
+def test_translation_of_another_report_is_not_printed(fate):
+    activity = work()
+    as_of = {"replaced": day(9, 30), "later": day(10, 30)}.get(fate, day(8, 30))
+    returned = {"returned": "It names a person"} if fate == "returned" else {}
+    other = reported(activity, 5, as_of, obstacle="بیماری همکار", obstacle_en="Reza is in hospital", **returned)
+    english = "A colleague was ill" if fate == "superseded" else ""
+    reported(activity, 5, day(9, 30), obstacle="بیماری همکار", obstacle_en=english)
+    if fate == "withheld":
+        withhold(content=REPORT, row=other, reason="Private", by=build.user(is_superuser=True))
+
+    days_report = report_text(document_of((None, day(9, 30))))
+
+    for text in [*detailed_texts(document_of(AUTUMN)), days_report]:
+        assert "Reza" not in text
+        assert (english or "بیماری همکار") in text
 
 
 def test_confidential_decision_stays_closed():
