@@ -10,6 +10,7 @@ from actionplans.models import ActionPlan
 from council.models import Decision
 from editions.models import YearEdition
 from editions.services.freezing_jobs import run_waiting
+from post.tasks import leases
 from tests.browser.buttons import adopt_by_consensus, press_first
 from tests.council.build_council import council, held_meeting
 from tests.editions import build_editions as build_here
@@ -50,7 +51,9 @@ def complete(page):
 
 def freeze(page):
     """Order it, let the worker work, find the page again."""
-    press_first(page, "[name=act][value=freeze]")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(leases, "LOOK_AGAIN", 3600)  # the page's own reload would abort the next navigation
+        press_first(page, "[name=act][value=freeze]")
     assert run_waiting() == 1
     page.goto(PREPARE)
 

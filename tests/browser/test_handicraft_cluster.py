@@ -9,6 +9,7 @@ from editions.services.freezing_jobs import run_waiting
 from members.models import Firm
 from persian.jalali import today, year_of
 from post.models import Message
+from post.tasks import leases
 from tests.browser import test_first_hour as first_hour
 from tests.cluster_portal.test_brand import IMAGE
 from tests.support.images import image
@@ -50,7 +51,9 @@ def finalise_the_report(facilitator):
     facilitator.press("Start", "main")
     for box in facilitator.page.locator("#notes :is([name$=-reason], [name$=-corrective_action])").all():
         box.fill("The wool arrived late.")
-    facilitator.press("Finalise the annual report")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(leases, "LOOK_AGAIN", 3600)  # the page's own reload would abort the next navigation
+        facilitator.press("Finalise the annual report")
     assert run_waiting() == 1
 
 
