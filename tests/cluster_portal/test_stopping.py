@@ -25,7 +25,7 @@ import os, pathlib, sqlite3, sys, time
 database = sqlite3.connect(sys.argv[1], isolation_level=None)
 database.executescript("PRAGMA journal_mode=WAL; INSERT INTO notes VALUES ('last entry')")
 pathlib.Path(sys.argv[1]).with_name("written").touch()
-time.sleep(float(sys.argv[2]))
+time.sleep(float(sys.argv[2]))  # holds the connection open until the test ends it
 os._exit(0)
 """
 # The only service writes, and is ended with its connection open.
@@ -70,7 +70,7 @@ def running(*command, folder, until, stop):
         try:
             while not until():
                 assert process.poll() is None
-                time.sleep(0.1)
+                time.sleep(0.1)  # polls, because the other process sends no sign when it is ready
             yield
         finally:
             process.send_signal(stop)
