@@ -1,5 +1,7 @@
 """Setup takes a lost ``.env`` from the newest backup, so that the secret key and the backup key stay."""
 
+from unittest.mock import Mock
+
 import pytest
 
 from core.env_file import read_text, values_in
@@ -49,6 +51,17 @@ def test_servers_settings_are_kept_without_a_question(session, backup_folder):
     session()
 
     assert stored(session) == values_in(text)
+
+
+def test_environment_still_names_the_database(session, backup_folder, monkeypatch):
+    tried = Mock(return_value=Found("SQLite", administrators=1, cluster="Cluster"))
+    monkeypatch.setattr(wizard, "try_database", tried)
+    write_backup_file(backup_folder, settings=f"{LOST}DATABASE_URL=sqlite:///former.db\n")
+    bootstrap.given["DATABASE_URL"] = "sqlite:///present.db"
+
+    session([""])
+
+    tried.assert_called_once_with("sqlite:///present.db")
 
 
 def test_copied_template_gives_way(session, backup_folder):

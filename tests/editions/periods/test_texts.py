@@ -6,6 +6,7 @@ import pytest
 
 from actionplans.hooks.public_content import REPORT
 from actionplans.models import Baseline, BaselineActivity, Verification
+from council.models import Revocation
 from editions.documents.interim.files import state_word
 from editions.documents.interim.period import Period, period_document
 from editions.documents.interim.period_rows import delays, measured
@@ -282,6 +283,16 @@ def test_decision_belongs_to_the_day_of_its_adoption():
 
     texts = [[row["text"]["en"] for row in period.decisions()] for period in periods]
     assert texts == [["Next year’s plans"], ["Last year’s report"]]
+
+
+def test_only_what_the_council_adopted_is_listed():
+    work()
+    Revocation.objects.create(decision=decided(day(8, 1)), reason="Entered by mistake")
+    decided(day(8, 2), snapshot={"paper": {"corrects": "1403/01-01", "number": "7", "office": "", "scan_sha256": ""}})
+    build.decision(build.agenda_item(build.meeting(held_on=day(8, 3))))
+    standing = decided(day(8, 4))
+
+    assert [row["number"] for row in period_of(AUTUMN).decisions()] == [standing.number]
 
 
 def test_sample_decision_of_another_year_stays_out():
