@@ -79,3 +79,31 @@ def test_review_can_be_undone(staff_client, staff, found):
 
     assert listed(staff_client) == ["second"]
     assert on_dashboard(staff) == [1]
+
+
+def test_dashboard_runs_no_check(staff, found, django_assert_num_queries):
+    data_checks.scan()
+    data_checks.count_for(staff)  # reads the permissions
+
+    with django_assert_num_queries(1):
+        assert data_checks.count_for(staff) == 2
+
+
+def test_review_page_corrects_the_count(staff_client, staff, found):
+    data_checks.scan()
+    build.institution(key="third")
+    assert on_dashboard(staff) == [2]
+
+    staff_client.get(PAGE)
+
+    assert on_dashboard(staff) == [3]
+
+
+def test_review_page_keeps_counts_of_other_checks(client, staff, supervisor, found):
+    data_checks.register(data_checks.DataCheck("other", "Other", "council.view_institution", list))
+    data_checks.scan()
+    client.force_login(supervisor)
+
+    client.get(PAGE)
+
+    assert on_dashboard(staff) == [2]
