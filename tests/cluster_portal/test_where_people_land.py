@@ -134,19 +134,16 @@ def test_who_speaks_for_an_institution_finds_its_plans_cases_and_what_is_owed(cl
     assert [name for name in re.findall(r"<b>(.*?)</b>", ways) if name in pages] == pages
 
 
-def test_staff_see_what_waits_at_their_desk_and_come_there_by_one_press(client, staff, council_member):
+def test_staff_reach_their_desk_by_one_press(client, staff, council_member):
     build_cases.case()
     client.force_login(staff)
     page = client.get(HOME).text
-    waits = page.partition('class="lines ways"')[2].partition("</ul>")[0]
-    assert "<b>۱</b>" in waits
-    assert 'href="/admin/market/' in waits
+    assert 'href="/admin/market/' not in page
     assert re.search(r'<a class="btn" href="/admin/">', page)
     build.seat(user=council_member)  # without a seat there is no member's page to go to
     client.force_login(council_member)
     page = client.get(HOME).text
     assert re.search(r'<a class="btn" href="/council/desk/">', page)
-    assert "موردی در انتظار اقدام نیست" in page
 
 
 @pytest.mark.parametrize("count", [1, 3])
