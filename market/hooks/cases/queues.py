@@ -1,5 +1,6 @@
 """What waits among the cases; each number leads to exactly that list."""
 
+from django.db.models import Count, Window
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext as _
@@ -38,11 +39,15 @@ def waiting_items(user):
 
 
 def item(user, state, title, hint):
-    """No task while every case is the user's own, and so left to a colleague."""
-    cases = ProcurementCase.objects.visible_to(user).in_state(state)
-    can_act = any(may_handle(case, user, PERMISSIONS[state]) for case in cases.select_related("firm").iterator(20))
-    count = cases.count() if can_act else 0
-    return WaitingItem(count, title, cases_in(state), hint, kind=Kind.PERSON)
+    has_any = ProcurementCase.objects.in_state(state).exists()  # far cheaper to compose than who may see them
+    return WaitingItem(count_for(user, state) if has_any else 0, title, cases_in(state), hint, kind=Kind.PERSON)
+
+
+def count_for(user, state):
+    """Zero while every case is the user's own, and so left to a colleague. One query."""
+    cases = ProcurementCase.objects.visible_to(user).in_state(state).annotate(total=Window(Count("pk")))
+    rows = cases.select_related("firm").iterator(20)
+    return next((case.total for case in rows if may_handle(case, user, PERMISSIONS[state])), 0)
 
 
 def cases_in(state):
