@@ -14,8 +14,8 @@ from members.models import Firm, JointAction
 from members.models.network import FEWEST_FIRMS
 from notices.models import Notice
 from persian.jalali import today
-from reach.models import can_be_visited, left_to_colleagues, plan_of
-from reach.services import takes_attendance
+from reach.models import plan_of
+from reach.services import check_firm, takes_attendance
 
 
 def surviving(firms: Any) -> list[Firm]:
@@ -33,10 +33,7 @@ class VisitForm(forms.ModelForm):
 
     def clean_firm(self) -> Firm:
         [firm] = surviving([self.cleaned_data["firm"]])
-        if left_to_colleagues(self.user).filter(pk=firm.pk).exists():
-            raise forms.ValidationError(_("You represent this firm. Ask a colleague to record the visit."))
-        if firm.pk != self.instance.firm_id and not can_be_visited(firm):
-            raise forms.ValidationError(_("This is not possible for this member now."))
+        check_firm(firm, by=self.user, is_new=firm.pk != self.instance.firm_id)
         return firm
 
     def clean(self) -> dict[str, Any]:

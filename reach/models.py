@@ -1,4 +1,4 @@
-"""Visits of staff to firms, and the action plans of joint actions."""
+"""Visits and phone calls of staff to firms, and the action plans of joint actions."""
 
 import datetime as dt
 from typing import Any
@@ -37,6 +37,12 @@ class VisitQuerySet(models.QuerySet["Visit"]):
         by_others = Q(firm__in=Firm.objects.of(user).values("pk")) & ~Q(visited_by=user.pk)
         return self.exclude(by_others | Q(firm__in=left_to_colleagues(user).values("pk")))
 
+    def in_person(self) -> "VisitQuerySet":
+        return self.filter(kind=Visit.Kind.VISIT)
+
+    def calls(self) -> "VisitQuerySet":
+        return self.filter(kind=Visit.Kind.CALL)
+
     def to_follow_up(self) -> "VisitQuerySet":
         return self.filter(follow_up_on__isnull=False, followed_up_on=None)
 
@@ -45,9 +51,24 @@ class VisitQuerySet(models.QuerySet["Visit"]):
 
 
 class Visit(models.Model):
-    """``note`` and ``follow_up`` may name people. They are copied to no history table, audit entry or message."""
+    """A visit or a phone call. Only a visit counts as reaching the firm.
+
+    ``note`` and ``follow_up`` may name people. They are copied to no history table, audit entry or message.
+    """
+
+    class Kind(models.TextChoices):
+        VISIT = "visit", _("Visit")
+        CALL = "call", _("Phone call")
 
     firm = models.ForeignKey(Firm, models.PROTECT, related_name="visits", verbose_name=_("firm"))
+    kind = models.CharField(
+        _("type"),
+        max_length=5,
+        choices=Kind.choices,
+        default=Kind.VISIT,
+        db_default="visit",
+        help_text=_("A visit counts in the public figure of firms reached. A phone call does not."),
+    )
     visited_on = models.DateField(_("date"), db_index=True)
     visited_by = models.ForeignKey("accounts.User", models.PROTECT, related_name="+", verbose_name=_("visited by"))
     note = NormalisedTextField(_("notes"), max_length=2000, help_text=_("Only staff can read this."))
@@ -73,7 +94,12 @@ class Visit(models.Model):
 
     def __str__(self) -> str:
         """Without the firm: the admin's log stores this text, and a producer's name may have to be erased."""
-        return str(_("Visit on %(day)s") % {"day": format_day(self.visited_on)})
+        text = _("Call on %(day)s") if self.is_call else _("Visit on %(day)s")
+        return str(text % {"day": format_day(self.visited_on)})
+
+    @property
+    def is_call(self) -> bool:
+        return self.kind == self.Kind.CALL
 
     @property
     def key(self) -> str:
@@ -89,9 +115,13 @@ class Visit(models.Model):
             errors["follow_up_on"] = _("The follow-up cannot be before the visit.")
         if self.visited_on and self.followed_up_on and not self.visited_on <= self.followed_up_on <= today():
             errors["followed_up_on"] = _("Enter a date between the visit and today.")
-        same = Visit.objects.filter(firm=self.firm_id, visited_on=self.visited_on, note=self.note)
+        same = Visit.objects.filter(firm=self.firm_id, kind=self.kind, visited_on=self.visited_on, note=self.note)
         if self.firm_id and self.visited_on and self.pk is None and same.exists():
-            errors["note"] = _("This visit is already recorded, with the same date and notes.")
+            errors["note"] = (
+                _("This call is already recorded, with the same date and notes.")
+                if self.is_call
+                else _("This visit is already recorded, with the same date and notes.")
+            )
         if errors:
             raise ValidationError(errors)
 

@@ -1,4 +1,4 @@
-"""Recording visits, their follow-ups, and who came to a gathering."""
+"""Recording visits and calls, their follow-ups, and who came to a gathering."""
 
 from collections.abc import Iterable
 
@@ -16,7 +16,7 @@ from notices.models import Notice, NoticeReply
 from notices.services import lock_notice
 from persian import clock
 from persian.jalali import today
-from reach.models import JointActionPlan, Visit
+from reach.models import JointActionPlan, Visit, can_be_visited, left_to_colleagues
 
 
 @transaction.atomic
@@ -28,6 +28,21 @@ def save_visit(*, visit: Visit, by: User) -> Visit:
     visit.save()
     record_change(visit, by=by, old="" if is_new else "recorded", new="recorded" if is_new else "corrected")
     return visit
+
+
+def check_firm(firm: Firm, *, by: User | None, is_new: bool = True) -> None:
+    """Raises ValidationError if this person cannot record a visit or a call for the firm."""
+    if left_to_colleagues(by).filter(pk=firm.pk).exists():
+        raise ValidationError(_("You represent this firm. Ask a colleague to record the visit."))
+    if is_new and not can_be_visited(firm):
+        raise ValidationError(_("This is not possible for this member now."))
+
+
+def note_call(*, firm: Firm, note: str, by: User) -> Visit:
+    """Record a phone call of today. Raises ValidationError."""
+    check_firm(firm, by=by)
+    call = Visit(firm=firm, kind=Visit.Kind.CALL, visited_on=today(), visited_by=by, note=note)
+    return save_visit(visit=call, by=by)
 
 
 @transaction.atomic

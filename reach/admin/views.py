@@ -1,4 +1,4 @@
-"""Admin pages beside the list of visits: gatherings, members not reached, and completing a follow-up."""
+"""Admin pages beside the list of visits: gatherings, and completing a follow-up."""
 
 from typing import Any
 
@@ -6,7 +6,7 @@ from django.contrib import messages
 from django.contrib.auth.decorators import permission_required
 from django.core.paginator import Paginator
 from django.db import transaction
-from django.db.models import OuterRef, Q
+from django.db.models import OuterRef
 from django.db.models.functions import Coalesce
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -14,19 +14,14 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from accounts.domain.current_user import signed_in_user
-from core.admin.admin import LONGEST_SEARCH
 from core.admin.pages import REFUSED, for_who_may, framed
 from core.db.pagination import how_many
 from core.forms.errors import refusal_in
-from members.models import Firm
 from notices.models import READ, SEND, Notice
-from persian.cities import canonical_city, city_spellings, stored_cities
-from persian.text import normalise
 from reach import services
 from reach.domain import sources
-from reach.domain.counts import members_not_reached
 from reach.forms import GatheringForm
-from reach.models import Visit, left_to_colleagues
+from reach.models import Visit
 
 PER_PAGE = 50
 frame = framed(Visit)
@@ -66,28 +61,6 @@ def gathering_page(request: HttpRequest, pk: int) -> HttpResponse:
         is_held=services.takes_attendance(notice),
     )
     return render(request, "admin/reach/gathering.html", context, status=REFUSED if form.errors else 200)
-
-
-@require_safe
-@permission_required(["reach.view_visit", "members.view_firm"], raise_exception=True)
-def not_reached(request: HttpRequest) -> HttpResponse:
-    query = normalise(request.GET.get("q", ""), one_line=True)[:LONGEST_SEARCH]
-    cities = stored_cities(Firm.objects.all()) if query else []
-    wanted = {query.casefold(), canonical_city(query)}
-    names = {city: "\n".join(city_spellings(city)).casefold() for city in cities}
-    in_city = Q(city__in=[city for city in cities if any(text in names[city] for text in wanted)])
-    firms = Firm.objects.filter(Q(name__icontains=query) | Q(name_en__icontains=query) | in_city)
-    page = Paginator(members_not_reached(signed_in_user(request), firms), PER_PAGE).get_page(request.GET.get("page"))
-    shown = Firm.objects.in_bulk([pk for pk, _day in page])
-    context = frame(
-        request,
-        title=_("Not reached for a year"),
-        page=page,
-        query=query,
-        rows=[(shown[pk], day) for pk, day in page],
-        own=set(left_to_colleagues(request.user).values_list("pk", flat=True)),
-    )
-    return render(request, "admin/reach/not_reached.html", context)
 
 
 @require_POST

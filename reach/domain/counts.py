@@ -1,18 +1,14 @@
-"""The number of different firms that were reached in a period, and the members who were not."""
+"""The number of different firms that were reached in a period."""
 
 import datetime as dt
 from collections import defaultdict
 from dataclasses import dataclass
-from typing import Any
 
-from django.db.models import BigIntegerField, F, Max, Value
+from django.db.models import BigIntegerField, F, Value
 from django.db.models.functions import Cast
 
-from accounts.models import User
 from persian.jalali import today
 from reach.domain.sources import KINDS, sources
-
-YEAR = dt.timedelta(days=365)
 
 
 @dataclass(frozen=True)
@@ -60,16 +56,3 @@ def days_reached(first: dt.date, last: dt.date) -> list[tuple[int, dt.date]]:
     """The (firm, day) pairs behind ``firms_reached``, for counting several periods with one query."""
     parts = [source.between(first, min(last, today())).values_list("reached", "day") for source in sources()]
     return list(parts[0].union(*parts[1:]).order_by())
-
-
-def members_not_reached(user: User, firms: Any) -> list[tuple[int, dt.date | None]]:
-    """The active ones of ``firms`` that nothing reached in the last 365 days, each with the day it was last reached.
-
-    Those never reached come first, then the longest ago. Only bids that ``user`` may read count. Two queries.
-    """
-    day = today()
-    parts = [source.between(dt.date.min, day).values_list("reached").annotate(Max("day")) for source in sources(user)]
-    latest = dict(sorted(parts[0].union(*parts[1:]).order_by()))
-    members = firms.active().order_by("active_since", "sort_text", "pk").values_list("pk", flat=True)
-    found = [(pk, latest.get(pk)) for pk in members if latest.get(pk, dt.date.min) <= day - YEAR]
-    return sorted(found, key=lambda pair: pair[1] or dt.date.min)

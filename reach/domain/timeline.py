@@ -1,11 +1,11 @@
-"""A member's visits, gatherings, courses, bids and joint actions, as entries of its timeline in the admin."""
+"""A member's visits, calls, gatherings, courses, bids and joint actions, as entries of its timeline in the admin."""
 
 from typing import Any
 
 from django.db.models import Count
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import gettext_lazy, ngettext
 
 from accounts.models import User
 from core import modules
@@ -21,6 +21,7 @@ from reach.models import Visit, plan_of
 from trainings.models import Course
 
 VISITS = Kind(sources.VISITS, KINDS[sources.VISITS], "pin", "run")
+CALLS = Kind("calls", gettext_lazy("Phone calls"), "phone")
 GATHERINGS = Kind(sources.GATHERINGS, KINDS[sources.GATHERINGS], "members")
 COURSES = Kind(sources.COURSES, KINDS[sources.COURSES], "courses")
 BIDS = Kind(sources.BIDS, KINDS[sources.BIDS], "market")
@@ -50,9 +51,9 @@ def follow_up_of(visit: Visit) -> str:
 def visits(firm: Firm, user: User) -> list[Entry]:
     return [
         Entry(
-            VISITS,
+            CALLS if visit.is_call else VISITS,
             visit.visited_on,
-            _("Visit to the firm"),
+            _("Phone call") if visit.is_call else _("Visit to the firm"),
             details(visit.visited_by, plan=visit.plan),
             reverse("admin:reach_visit_change", args=[visit.pk]),
             visit.note,

@@ -5,12 +5,12 @@ import datetime as dt
 from actionplans.models import Indicator
 from actionplans.registries.measures import breakdown_of, with_live
 from council.services.modules import switch_modules
-from members.models import Firm
 from members.services.merging import merge_firms
 from notices.models import Notice
 from ops.demo.context import pick
 from persian.jalali import today
-from reach.domain.counts import firms_reached, members_not_reached
+from reach.domain.call_list import CallList
+from reach.domain.counts import firms_reached
 from reach.domain.sources import KINDS
 from tests.market import build_joint, build_needs
 from tests.members import build_firms
@@ -110,8 +110,9 @@ def test_thirty_firms_with_overlapping_events_equal_an_independent_count(plan, s
         assert breakdown_of(indicator, today())[1][-1][1] == expected
 
     active = {firm.pk for firm in firms if firm is not firms[1]}
-    missed = members_not_reached(staff, Firm.objects.all())
-    assert {pk for pk, _day in missed} == active - counted(ago(364), today())
+    missed = CallList(staff, ago(364), today())
+    assert set(missed.keys()) == active - counted(ago(364), today())
+    assert {firm.pk for firm in missed.firms()} == set(missed.keys())
 
 
 def test_an_empty_portal_has_reached_nobody(django_assert_num_queries):
@@ -123,7 +124,7 @@ def test_an_empty_portal_has_reached_nobody(django_assert_num_queries):
 def test_a_sealed_bid_changes_no_page_until_its_deadline(firm, office, clock):
     need = build_needs.need(title="Network cabling", ends_in=dt.timedelta(hours=2))
     member = f"/en/admin/members/firm/{firm.pk}/change/"
-    urls = [member, f"{member}?export=timeline", "/en/admin/reach/visit/", "/en/admin/reach/visit/not-reached/"]
+    urls = [member, f"{member}?export=timeline", "/en/admin/reach/visit/", "/en/admin/reach/visit/call-list/"]
     before = [office.open(url).text for url in urls]
     build_needs.answer(need, firm, price=123456)
     assert [office.open(url).text for url in urls] == before
@@ -142,7 +143,7 @@ def test_staff_who_bid_on_a_request_learn_nothing_of_a_rival(firm, office):
     build_needs.answer(need, firm)
     build_needs.answer(need, build_needs.firm_of(office.user))
     assert "Network cabling" not in office.open(f"/en/admin/members/firm/{firm.pk}/change/").text
-    assert "Karun" in office.open("/en/admin/reach/visit/not-reached/").text
+    assert "Karun" in office.open("/en/admin/reach/visit/call-list/").text
 
 
 def test_switching_the_market_off_hides_bids_but_changes_no_count(firm, office):
@@ -152,11 +153,11 @@ def test_switching_the_market_off_hides_bids_but_changes_no_count(firm, office):
     assert firms_reached(today(), today()).total == 1
 
 
-def test_the_list_has_active_members_after_365_days_the_never_reached_first(firm, office):
-    for name, days, state in (("Recent", 364, "active"), ("Longago", 365, "active"), ("Departed", 400, "left")):
+def test_the_list_has_this_years_unreached_members_the_never_reached_first(firm, office):
+    for name, days, state in (("Recent", 306, "active"), ("Longago", 307, "active"), ("Departed", 400, "left")):
         build_reach.visit(build_firms.firm(name, state=state, active_since=dt.date(2022, 1, 1)), days)
-    page = office.open("/en/admin/reach/visit/not-reached/")
-    assert [name.strip() for name in page.tree.xpath("//tbody/tr/th//bdi/text()")] == ["Karun", "Longago"]
+    page = office.open("/en/admin/reach/visit/call-list/")
+    assert [name.strip() for name in page.tree.xpath("//tbody/tr/th/a/bdi/text()")] == ["Karun", "Longago"]
     assert "Karun" not in office.open(page.url, {"q": "longa"}).text
     assert all("Ahvaz" in office.open(page.url, {"q": city}).text.partition("Karun")[2] for city in ("ahv", "اهواز"))
     assert firms_reached(ago(400), today()).total == 3

@@ -3,7 +3,7 @@
 import datetime as dt
 from dataclasses import dataclass
 
-from persian.jalali import year_bounds
+from persian.jalali import year_bounds, year_of
 from reach.domain.counts import firms_reached
 from reach.models import Visit
 from tests.simulation.machine import action, invariant
@@ -81,8 +81,8 @@ class Visits(Office):
 
     @invariant(every=10)
     def the_lists_equal_the_diary(self):
-        recent = {visit.firm for visit in self.diary if (self.today - visit.day).days < 365}
-        listed = self.staff_page("admin:reach_not_reached").text
+        recent = {visit.firm for visit in self.diary if visit.day >= year_bounds(year_of(self.today))[0]}
+        listed = self.staff_page("admin:reach_call_list").text
         expected = [firm for firm in self.firms if firm.is_active and firm not in recent]
         assert [firm for firm in self.firms if firm.row.name in listed] == expected
         listed = self.staff_page("admin:reach_visit_changelist", follow_up="due").text
