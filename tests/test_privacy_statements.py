@@ -52,6 +52,7 @@ NOT_PUBLIC = [
     Promise("Address and contact details (never public)", "members.Firm", "address contact_person contact_email"),
     Promise("working notes (never public)", "council.AgendaItem", "notes"),
     Promise("Only staff can read this", "reach.Visit", "note follow_up"),
+    Promise("Never public: only those who record progress see it", "council.Institution", "contact_person"),
     Promise("email address for invitations (never public)", "council.Seat", "email"),
     Promise("Your contact details and files are never made public", "ideas.Idea", "contact"),
     Promise("It contains no firm’s details without consent, no personal data", "trainings.Learner", "email"),

@@ -56,6 +56,11 @@ def tell_author(report: LeadReport, template: str, subject: Any) -> None:
         )
 
 
+def is_reminder_day(day: dt.date) -> bool:
+    _first, last = month_bounds(*to_jalali(day)[:2])
+    return (last - day).days < LAST_DAYS
+
+
 def ask_for_reports() -> None:
     """Scheduled job for the last days of a Jalali month; no query on other days.
 
@@ -63,8 +68,8 @@ def ask_for_reports() -> None:
     """
     day = today()
     year, month, _day = to_jalali(day)
-    first, last = month_bounds(year, month)
-    if (last - day).days >= LAST_DAYS:
+    first, _last = month_bounds(year, month)
+    if not is_reminder_day(day):
         return
     counts = people_to_ask(day, since=first)
     keys = {f"lead-month/{year}-{month:02}/{pk}": pk for pk in counts}

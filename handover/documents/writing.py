@@ -45,6 +45,8 @@ PRIVATE = {
 }
 # Only for whoever may read survey responses in the admin.
 SURVEY_ANSWERS = {"members.FirmReturn", "members.HistoricalFirmReturn", "members.PublishedReturn"}
+# Columns that are empty unless the export's creator has the permission that shows them in the admin.
+RESTRICTED = {"council.Institution": ("actionplans.record_progress", ("contact_person", "contact_phone"))}
 KNOWN = {"post.Message": {"secret_until"}}  # a time; the codes themselves are left out, see ``rows_of``
 
 
@@ -133,10 +135,12 @@ def table_lines(model, user, count):
     """The table as JSON lines, some thousand at a time; ``count(n)`` hears how many rows were written."""
     names = columns_of(model)
     blanks = blanked_columns(QuerySet(model))
+    permission, restricted = RESTRICTED.get(model._meta.label, ("", ()))
+    emptied = dict.fromkeys(restricted, "") if restricted and not user.has_perm(permission) else {}
     piece = []
     for row in rows_of(model, user).values(*names).iterator(chunk_size=AT_A_TIME):
         row.update({name: "" for name, keys in blanks.items() if row[model._meta.pk.attname] in keys})
-        piece.append(json.dumps(row, cls=ExactEncoder, ensure_ascii=False))
+        piece.append(json.dumps(row | emptied, cls=ExactEncoder, ensure_ascii=False))
         if len(piece) == AT_A_TIME:
             yield from written(piece, count)
             piece = []

@@ -11,7 +11,7 @@ from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import get_language, ngettext, override
 
 from accounts.domain.current_user import signed_in_user
 from accounts.models import User
@@ -126,6 +126,11 @@ def open_call_list(user: User, parameters: str) -> Sheet:
     if year not in years:
         raise ValidationError(_("These filters are not available for this list."), code="refused")
     listed = CallList(user, *years[year], query)
+
+    @override(get_language())  # a CSV file is still being written after its request has ended
+    def lines(firms: Any) -> list[list[str]]:
+        return [cells(row) for row in listed.rows(firms.values_list("pk", flat=True))]
+
     return Sheet(
         name=f"call-list-{year}",
         title=_("Call list"),
@@ -139,7 +144,7 @@ def open_call_list(user: User, parameters: str) -> Sheet:
             _("Notes"),
         ],
         rows=listed.firms(),
-        lines=lambda firms: [cells(row) for row in listed.rows(firms.values_list("pk", flat=True))],
+        lines=lines,
         address=f"{reverse('admin:reach_call_list')}?{parameters}",
     )
 

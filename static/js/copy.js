@@ -6,3 +6,8 @@ for (const button of document.querySelectorAll("[data-copy]")) {
     button.textContent = button.dataset.copied;
   });
 }
+
+// The same text to copy by hand. Browsers offer no clipboard over plain HTTP.
+for (const fallback of document.querySelectorAll("[data-without-clipboard]")) {
+  fallback.hidden = Boolean(navigator.clipboard);
+}

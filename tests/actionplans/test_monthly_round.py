@@ -17,7 +17,7 @@ QUEUE = "/en/admin/actionplans/verify/"
 
 def rows(client):
     ActionPlan.objects.update(state="running")
-    return [row for _tone, _label, found in client.get(LIST).context["groups"] for row in found]
+    return [row for lead in client.get(LIST).context["leads"] for row in lead.rows]
 
 
 def test_demo_translates_the_return_reason(desk, settings):
@@ -56,7 +56,7 @@ def test_stopped_plan_needs_no_correction(desk):
     plan, (activity,) = approved_plan()
     waiting(activity, returned="No list")
     ActionPlan.objects.update(state="stopped", stopped_by=plan.approved_by, stopped_on=SHAHRIVAR_31)
-    assert [label for _tone, label, _rows in desk.get(LIST).context["groups"]] == ["Nothing due"]
+    assert [row.status for lead in desk.get(LIST).context["leads"] for row in lead.rows] == ["Nothing due"]
 
 
 def test_nothing_is_due_in_a_closed_month(desk, staff):

@@ -36,8 +36,8 @@ def plan(facilitator):
 
 def listed(context):
     """The numbers of the activities on the progress desk or in their list."""
-    if "groups" in context:
-        [plan] = [row for *_heading, rows in context["groups"] for row in rows if row.group == "returned"]
+    if "leads" in context:
+        [plan] = [row for lead in context["leads"] for row in lead.rows if row.group == "returned"]
         return sorted(ProgressEntry.objects.get(pk=entry["pk"]).activity.number for entry in plan.returned)
     return [row.number for row in context["cl"].result_list]
 

@@ -18,7 +18,7 @@ AUGUST = dt.date(2024, 8, 1)
 
 
 def notes(page):
-    return [(row.group, row.note) for _tone, _label, rows in page.context["groups"] for row in rows]
+    return [(row.group, row.note) for lead in page.context["leads"] for row in lead.rows]
 
 
 def test_dates_are_short_and_local(desk):

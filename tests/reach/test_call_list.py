@@ -65,7 +65,7 @@ def test_representative_stands_in_for_contact(office):
 def test_leavers_number_is_not_listed(office):
     firm = build_firms.firm("Dez", active_since=JOINED, contact_person="Ali Karim", contact_phone="09161234567")
     build_firms.representative(firm, build.user("Ali Karim", mobile="+989161234567"))
-    firm.representatives.update(left_at=dt.datetime(2025, 1, 20, 9, tzinfo=dt.UTC))
+    firm.representatives.update(left_at=dt.datetime(2025, 1, 20, 8, tzinfo=dt.UTC))
     assert exported(office)[0][2:4] == ["", ""]
 
 

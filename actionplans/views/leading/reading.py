@@ -1,5 +1,6 @@
 """The plans that a person's institutions lead, with what is awaited of them today."""
 
+import datetime as dt
 from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import Any
@@ -12,13 +13,14 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from accounts.registries.waiting import Desk
 from actionplans.admin.desks.indicators import IndicatorLine, indicator_lines
-from actionplans.admin.desks.sheet import Block, Line, Sheet
+from actionplans.admin.desks.sheet import Block, Line, Sheet, default_day, open_days
 from actionplans.domain.working_years import running_years
 from actionplans.models import ActionPlan, LeadReport, Verification, institutions_of
+from actionplans.notifications.letters import is_reminder_day
 from actionplans.views.leading.forms import prefix_of
 from council.models import Institution, ProgramYear
 from filing.withholding import Withheld
-from persian.jalali import month_bounds, to_jalali, today
+from persian.jalali import month_bounds, month_name, to_jalali, today
 
 SENT_SHOWN = 3  # latest reports per activity
 
@@ -26,10 +28,11 @@ SENT_SHOWN = 3  # latest reports per activity
 @dataclass
 class LedPlan:
     """``due``: activities under way, what is past its last day first; ``later``: those that have not begun; ``done``:
-    how many are complete, which ``finished`` lists.
+    how many are complete, which ``finished`` lists. ``collected``: the end of the month being collected.
     """
 
     block: Block
+    collected: dt.date | None
     due: list[Line] = field(default_factory=list)
     later: list[Line] = field(default_factory=list)
     done: int = 0
@@ -39,6 +42,10 @@ class LedPlan:
     @property
     def plan(self) -> ActionPlan:
         return self.block.plan
+
+    @property
+    def collected_month(self) -> str:
+        return month_name(to_jalali(self.collected)[1]) if self.collected else ""
 
     def lines(self) -> list[Line]:
         return [*self.due, *self.later]
@@ -64,9 +71,10 @@ def led_plans(institutions: list[Institution], user: User) -> list[LedPlan]:
     keys = {institution.pk for institution in institutions}
     found = []
     for year in reversed(running_years()):
-        sheet = Sheet(year, max(year.start, min(today(), year.end)), user=user)
+        sheet = Sheet(year, max(year.start, min(today(), year.end)), user=user, with_sent=False)
         blocks = [block for block in sheet.blocks if block.plan.lead_id in keys and not block.is_stopped]
-        found += [led_plan(block) for block in blocks]
+        collected = collected_day(year)
+        found += [led_plan(block, collected) for block in blocks]
     by_plan = {led.plan: led for led in found}
     for line in indicator_lines(list(by_plan), today()):
         if not line.indicator.is_removed:
@@ -85,8 +93,17 @@ def mask_reasons(plans: list[LedPlan], user: User) -> None:
         row["why"] = verdict["reason"]
 
 
-def led_plan(block: Block) -> LedPlan:
-    led = LedPlan(block)
+def collected_day(year: ProgramYear) -> dt.date | None:
+    """The end of the month that “Record progress” opens on, or that the reminder asks for; None if that is closed."""
+    spans = open_days(year)
+    is_reminded = is_reminder_day(today()) and today() <= year.end
+    day = today() if is_reminded else default_day(year, spans)
+    is_open = any(first <= day <= last for first, last in spans)
+    return month_bounds(*to_jalali(day)[:2])[1] if is_open else None
+
+
+def led_plan(block: Block, collected: dt.date | None) -> LedPlan:
+    led = LedPlan(block, collected)
     for line in block.lines:
         if line.is_done or (line.reported == 100 and not line.returned):  # complete, verified or not yet
             led.done += 1
