@@ -182,8 +182,7 @@ def report_actions(row: Any, user: Any) -> Iterator[Action]:
     if user.has_perm("actionplans.verify_progress") and row.recorded_by_id != user.pk:
         if row.verdict:
             yield Action("verdict", _("Change the verification result"), url=admin_url(row, "verdict"))
-        kinds = [kind for kind, model in returns.IMPORTED.items() if isinstance(row, model)]
-        for batch in ImportBatch.objects.filter(kind__in=kinds, by=row.recorded_by_id, undone_at=None):
-            if row.pk in batch.created:
+        for batch in ImportBatch.objects.filter(kind__in=returns.IMPORTED, by=row.recorded_by_id, undone_at=None):
+            if row.pk in returns.imported_ids(batch, type(row)):
                 url = reverse("admin:actionplans_import_return", args=[batch.pk])
                 yield Action("return", _("Return the whole import"), url=url, is_destructive=True)

@@ -8,6 +8,8 @@ from django.urls import reverse
 
 from actionplans import services
 from tests.actionplans import build_plans
+from tests.actionplans.progress_files import import_url
+from tests.simulation.browser import words_of
 from tests.support import build
 
 HEAD_ROW = 4
@@ -37,6 +39,7 @@ def sheet_url(lead, month=6):
 
 
 def download(client, lead, month=6):
+    """``client``: Django's."""
     return openpyxl.load_workbook(io.BytesIO(client.get(sheet_url(lead, month)).getvalue()))
 
 
@@ -54,3 +57,18 @@ def as_file(book, name):
     content = io.BytesIO()
     book.save(content)
     return SimpleUploadedFile(name, content.getvalue())
+
+
+def filled(browser, lead, month=6, name=None, **rows):
+    browser.sign_in()
+    book = fill(download(browser.client, lead, month), **rows)
+    return as_file(book, name or f"{lead or 'Nobody'}.xlsx")
+
+
+def collect(browser, *files):
+    """Upload the files for Shahrivar, as the form on “Record progress” does."""
+    return browser.post(f"{import_url()}?month=6", {"file": list(files), "value-as_of": "1403-06-31"})
+
+
+def file_lines(page):
+    return [words_of(line) for line in page.tree.xpath("//ul[@class='import-files']/li/div")]

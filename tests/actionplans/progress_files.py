@@ -37,9 +37,22 @@ def answer(page, values):
     return form.submit(values | {"act": "answer"})
 
 
-def confirm(page):
+def boxes(page, purpose):
+    """The names of the preview's boxes of one kind, such as "tick", "figure" or "obstacle", from top to bottom."""
+    return page.tree.xpath(f"//*[starts-with(@name, 'edit-{purpose}-')]/@name")
+
+
+def tick_all(page):
+    return dict.fromkeys(boxes(page, "tick"), "on")
+
+
+def press_import(page, values=None):
+    return page.form(button=("act", "write")).submit({"act": "write"} | (values or {}))
+
+
+def confirm(page, values=None):
     """Press “Import” and return the newest batch."""
-    page.form(button=("act", "write")).submit({"act": "write"}).accepted()
+    press_import(page, values).accepted()
     return ImportBatch.objects.first()
 
 

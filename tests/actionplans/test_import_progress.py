@@ -18,10 +18,12 @@ from tests.actionplans import build_plans
 from tests.actionplans.progress_files import (
     HEADS,
     answer,
+    boxes,
     confirm,
     import_url,
     review_url,
     send,
+    tick_all,
     undo,
     undo_page,
     upload,
@@ -114,8 +116,17 @@ def test_right_file_corrects_a_wrong_one(clerk, batch):
 
 
 def test_added_text_is_a_new_report(clerk, batch):
-    assert len(confirm(upload(clerk, [[*HEADS, "Obstacle"], [*ROWS[1], "No budget"], ROWS[2]])).created) == 1
+    page = upload(clerk, [[*HEADS, "Obstacle"], [*ROWS[1], "No budget"], ROWS[2]])
+    assert len(confirm(page, tick_all(page)).created) == 1
     assert upload(clerk, ROWS).find_form(button=WRITE) is None
+
+
+def test_doubtful_heading_of_work_done_is_asked(clerk, survey):
+    page = send(clerk, [[*HEADS, "شرح اقدامات"], [*ROWS[1], "Asked twenty firms about their sales"]])
+    page = answer(page, {"column-0-3": "narrative"})
+    page = answer(page, {page.tree.xpath("//select[starts-with(@name, 'value-file_column')]/@name")[0]: "2"})
+    confirm(page)
+    assert survey.entries.get().narrative == "Asked twenty firms about their sales"
 
 
 def test_summary_counts_only_if_approved(clerk):
@@ -135,7 +146,8 @@ def test_audit_log_names_each_report(clerk, survey):
 def test_same_upload_adds_nothing(clerk, batch, survey, supervisor):
     services.return_entry(entry=survey.entries.get(), by=supervisor, reason="Unclear")
     assert upload(clerk, ROWS).find_form(button=WRITE) is None
-    confirm(upload(clerk, [[*HEADS, "What was done"], ["Market", "Survey", 40, "Asked 20 firms"]]))
+    page = upload(clerk, [[*HEADS, "What was done"], ["Market", "Survey", 40, "Asked 20 firms"]])
+    confirm(page, tick_all(page))
     assert survey.entries.counting().get().narrative == "Asked 20 firms"
 
 
@@ -243,7 +255,7 @@ def test_decrease_needs_a_reason(clerk, survey, case):
             build.entry(survey, percent, as_of=DAY + dt.timedelta(days))
             page = upload(clerk, ROWS)
             assert fall in page.text
-            confirm(answer(page, {"value-row_fall": "Recounted"}))
+            confirm(page, {boxes(page, "fall_reason")[0]: "Recounted"})
             assert survey.entries.get(as_of=DAY).fall_reason == "Recounted"
 
 

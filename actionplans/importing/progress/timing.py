@@ -26,7 +26,6 @@ from spreadsheets.reading.columns import PASSED, head_key, question_key
 from spreadsheets.reading.sheets import Sheet
 
 Span = tuple[dt.date, dt.date]
-SHEET = question_key("progress_sheet")
 ALL_SHEETS = "all"
 DATE = re.compile(r"(?<!\d)(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.]\d{4})(?!\d)")
 MONTH = re.compile(
@@ -41,13 +40,14 @@ def choose_sheet(rows: list[PlanRow], year: ProgramYear, checked: Checked, answe
     if len(names) < 2 or not (have_different_days(rows, year) or have_same_activities(rows)):
         return rows
     choices = {str(place): name for place, name in enumerate(names)}
-    answer = answers.values.get(SHEET, "")
+    key = question_key("progress_sheet", *names)
+    answer = answers.values.get(key, "")
     if answer == ALL_SHEETS:
         return rows
     if answer not in choices:
         title = _("The sheets seem to be for different dates. Which one should be imported?")
         hint = _("Each import is for one date. For another month, upload the file again.")
-        checked.ask(Missing(SHEET, title, (*choices.items(), (ALL_SHEETS, _("All of them"))), hint))
+        checked.ask(Missing(key, title, (*choices.items(), (ALL_SHEETS, _("All of them"))), hint))
         return []
     for name in (name for name in names if name != choices[answer]):
         checked.skipped.add(_("You chose to skip it."), name)
