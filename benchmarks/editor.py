@@ -8,9 +8,16 @@ middleware: what a clock on the wall shows depends on who else uses the machine.
 """
 
 import json
+import os
 import statistics
 import sys
 import time
+
+os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
+
+import django
+
+django.setup()
 
 from django.contrib.auth import get_user_model
 from django.db import connection
@@ -20,6 +27,7 @@ from django.urls import reverse
 from django.utils.http import urlencode
 
 from benchmarks.aims import report_aim
+from benchmarks.served import load_sample
 from council.admin.editor.cells import fingerprint
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark, Seat
 
@@ -113,3 +121,8 @@ def capturing(client, meeting):
         if response.status_code != 200:
             sys.exit(f"{target} did not take the line.")
     return statistics.median(times[WARM_UP:])
+
+
+if __name__ == "__main__":
+    load_sample()
+    measure_editor()

@@ -1,4 +1,4 @@
-"""Dues and course fees for the growth benchmark. Neither the sample's files nor ``manage.py grow`` has any."""
+"""Dues and course fees for the sweep's large data set. Neither the sample's files nor ``manage.py grow`` has any."""
 
 import datetime as dt
 

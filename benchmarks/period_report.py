@@ -7,7 +7,6 @@ ninety at most ten times as long.
 import os
 import time
 from collections.abc import Callable
-from decimal import Decimal
 
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
 
@@ -18,11 +17,12 @@ django.setup()
 from django.core.management import call_command
 
 from benchmarks.aims import report_aim
+from benchmarks.reported_plans import add_plans
 from council.models import ProgramYear
 from editions.documents.interim import files
 from editions.documents.interim.period import period_document
 from editions.documents.interim.reading import Document
-from persian.jalali import month_bounds, quarter_bounds
+from persian.jalali import quarter_bounds
 from tests.support import build
 
 SECONDS = 1
@@ -40,33 +40,14 @@ def main() -> None:
     year = build.year()
     for write in WRITERS.values():  # loads the libraries
         measure(write, year)
-    add_plans(year, 9)
+    decision = build.adopted_decision()
+    clerk = build.user()
+    add_plans(year, 9, months=9, decision=decision, clerk=clerk)
     nine = {name: measure(write, year) for name, write in WRITERS.items()}
-    add_plans(year, 81)
+    add_plans(year, 81, months=9, decision=decision, clerk=clerk)
     for name, write in WRITERS.items():
         report_aim(f"{name}, nine plans", nine[name], SECONDS, " s")
         report_aim(f"{name}, ninety plans", measure(write, year), round(nine[name] * GROWTH, 1), " s")
-
-
-def add_plans(year: ProgramYear, count: int) -> None:
-    """Every third plan is late."""
-    decision = build.adopted_decision()
-    clerk = build.user()
-    for _plan in range(count):
-        plan = build.plan(year=year, weight=Decimal(1))
-        activities = [build.activity(plan, weight=Decimal(25), finish=year.end.replace(day=1)) for _step in range(4)]
-        indicators = [build.indicator(plan) for _step in range(2)]
-        build.approve(plan, decision)
-        line = build.funding(plan, approved=10**9, institution=build.institution("parks"), decision=decision)
-        pace = 9 if plan.number % 3 else 5
-        for month in range(1, 10):
-            _first, last = month_bounds(year.year, month)
-            build.payment(line, paid_on=last, by=clerk)
-            for activity in activities:
-                text = f"جلسه {month} درباره {activity.title} از {plan.title} با مدیران واحدها برگزار شد."
-                build.entry(activity, Decimal(month * pace), last, by=clerk, narrative=text)
-            for indicator in indicators:
-                build.reading(indicator, Decimal(month * plan.number), last, by=clerk)
 
 
 def measure(write: Callable[[Document], bytes], year: ProgramYear) -> float:

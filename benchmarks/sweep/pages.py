@@ -5,11 +5,11 @@ from collections import Counter, defaultdict, deque
 from collections.abc import Iterator
 from contextlib import suppress
 from http import HTTPStatus
-from pathlib import PurePosixPath
 from urllib.parse import parse_qs, urljoin, urlsplit
 
 from django.apps import apps
 from django.contrib import admin
+from django.db.models import QuerySet
 from django.http import HttpResponse
 from django.test import Client
 from django.urls import NoReverseMatch, Resolver404, resolve, reverse
@@ -25,8 +25,9 @@ from tests.support.addresses import named_addresses
 START_PAGES = ["reports:home", "accounts:home", "admin:index", "admin:badges"]  # timed for every role
 SEARCHED = ["search:search", "council:decision_list", "members:firm_list", "admin:find"]
 PERIOD_FILES = ["editions:state_pdf", "editions:state_word", "editions:state_slides", "editions:state_picture"]
-VARIANTS = ["table", "section", "act"]  # URL parameters that choose another page, not another row
+VARIANTS = ["table", "section", "act", "ending"]  # URL parameters that choose another page, not another row
 QUERIES_OF_A_VIEW = 3  # how many different query strings count as kinds of their own
+ADMIN_QUERIES = [["q"], ["print"]]  # the others are filters, of which a list has dozens
 LINKS = "//a/@href | //link/@href | //img/@src"
 OWN_URL = re.compile(r"http://localhost[^\s\"<]*")  # in JSON, feeds and sitemaps
 
@@ -74,10 +75,9 @@ class Crawl:
         if not (match.url_name and modules.allows("urls", match.view_name)):
             return None
         variants = [str(match.kwargs[name]) for name in VARIANTS if name in match.kwargs]
-        endings = [PurePosixPath(parts.path).suffix] if "ending" in match.kwargs else []
-        kind = " ".join([match.view_name, *variants, *endings])
+        kind = " ".join([match.view_name, *variants])
         names = sorted(parse_qs(parts.query))
-        is_filter = match.namespace == "admin" and names != ["q"]  # a list has dozens
+        is_filter = match.namespace == "admin" and names not in ADMIN_QUERIES
         if names and not is_filter and "next" not in names:
             if self.views[match.view_name] > QUERIES_OF_A_VIEW:
                 return None
@@ -113,7 +113,7 @@ class Crawl:
 def registry_urls() -> Iterator[str]:
     """Each admin's pages for its newest row."""
     for model in filter(admin.site.is_registered, apps.get_models()):
-        newest = model._default_manager.order_by("pk").values_list("pk", flat=True).last()
+        newest = QuerySet(model).order_by("pk").values_list("pk", flat=True).last()
         for pattern in admin.site.get_model_admin(model).urls if newest else ():
             if pattern.name and "year" not in pattern.pattern.regex.groupindex:
                 with suppress(NoReverseMatch):

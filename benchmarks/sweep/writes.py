@@ -31,6 +31,7 @@ WRITES = {
     "admin:dues_charge_change": Write("act=pay", {}),
     "admin:members_firm_add": Write("_save=", {"name": "شرکت نمونه", "contact_phone": "09161234567"}),
     "admin:members_review": Write("act=send", {}),
+    "admin:reach_call_list": Write("", {"note-*0": TEXT}),
     "admin:reach_visit_add": Write("_save=", {}),
     "admin:reports_newsitem_add": Write("_save=", {}),
     "members:desk_profile": Write("", {"about": TEXT}),
