@@ -1,7 +1,9 @@
 """An institution's typed name is public only once a public record has it."""
 
+import datetime as dt
 from importlib import import_module
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from django.apps import apps
@@ -12,10 +14,12 @@ from django.urls import reverse
 
 from actionplans.models import ActionPlan
 from council.models import Institution, Remark, SeatElection
+from council.models.institution_uses import named_in_public
 from council.services.new_records import add_institution
 from search.indexing import refresh_entries
 from tests.support import build
 from tests.support.forms import submit_form
+from tests.trainings import build_jobs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cluster")]
 NAME = "Chamber"
@@ -90,3 +94,25 @@ def test_register_offers_no_draft_name(client):
 
     assert "Bank" in page
     assert NAME not in page
+
+
+def test_condition_is_composed_once_a_day(monkeypatch):
+    institution = add_institution(NAME)
+    assert not is_public(institution)
+    compose = Mock(wraps=named_in_public)
+    monkeypatch.setattr("council.models.institution.named_in_public", compose)
+
+    build.seat(institution=institution)
+
+    assert is_public(institution)
+    compose.assert_not_called()
+
+
+def test_name_leaves_with_an_expired_vacancy(time_machine):
+    institution = add_institution(NAME)
+    vacancy = build_jobs.vacancy(institution=institution)
+    assert is_public(institution)
+
+    time_machine.move_to(dt.datetime.combine(vacancy.last_day + dt.timedelta(days=1), dt.time(6), tzinfo=dt.UTC))
+
+    assert not is_public(institution)
