@@ -16,4 +16,5 @@ from editions.domain.document.building import (
     SCHEMA_13,
     SCHEMA_14,
     edition_document,
+    work_document,
 )

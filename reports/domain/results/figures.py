@@ -75,10 +75,15 @@ class Results:
 def read_results(user: AnyUser) -> Results:
     """The years that have begun, oldest first. Constant prices are those of the last surveyed year with an index."""
     years = [year for year in add_course_counts(read_years(user)) if year.start <= today()]
-    contacts = days_reached(years[0].start, years[-1].end) if years else []
-    memberships = Memberships()
-    rows = [results_of(year, years, today(), contacts, memberships) for year in years]
+    rows = results_of_years(years, years)
     return Results(rows, Prices.of(year for year, row in zip(years, rows, strict=True) if row.survey))
+
+
+def results_of_years(chosen: list[Any], years: list[Any]) -> list[YearResults]:
+    """Today's results of ``chosen``, which are among ``years`` and oldest first. They share their queries."""
+    contacts = days_reached(chosen[0].start, chosen[-1].end) if chosen else []
+    memberships = Memberships()
+    return [results_of(year, years, today(), contacts, memberships) for year in chosen]
 
 
 def results_of(
