@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from council.models import Meeting, ProgramYear, Section
+from council.services.modules import switch_modules
 from persian.jalali import format_day
 from tests.market import build_cases, build_needs
 from tests.members import build_firms
@@ -15,6 +16,7 @@ from tests.reports.build_year import day, small_year
 from tests.reports.shown import section, sections, shown, texts
 from tests.support import build
 from tests.support.images import home_picture
+from tests.trainings import build_jobs
 
 pytestmark = pytest.mark.django_db
 
@@ -157,3 +159,21 @@ def test_main_button_opens_the_year_until_a_survey_is_published(client):
     for _number in range(5):
         build_firms.firm_return()
     assert button() == ("See the results", "/en/results/")
+
+
+@pytest.mark.parametrize(
+    ("module", "listing", "other", "table"),
+    [("market", "requests", "jobs", "market_need"), ("jobs", "jobs", "requests", "trainings_vacancy")],
+)
+def test_list_of_a_module_that_is_off_is_not_read(client, django_assert_max_num_queries, module, listing, other, table):
+    build.cluster()
+    build_needs.need()
+    build_jobs.vacancy()
+    switch_modules(choices={module: False})
+
+    with django_assert_max_num_queries(20) as queries:
+        found = sections(client.get("/"))
+
+    assert listing not in found
+    assert other in found
+    assert not any(f'"{table}"."title"' in query["sql"] for query in queries)

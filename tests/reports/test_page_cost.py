@@ -81,7 +81,7 @@ QUERIES = {
     "/progress/1403/money.csv": 2,
     "/progress/1403/plans/": 9,
     "/progress/1403/money/": 9,
-    "/": 18,
+    "/": 16,
     PLAN: 12,
     f"{PLAN}history/": 23,
 }

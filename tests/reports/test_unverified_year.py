@@ -314,7 +314,7 @@ def test_unapproved_year_gives_the_caveat_once(client, plans):
 
 
 def test_home_counts_every_plan_of_many(client, plans, monkeypatch):
-    monkeypatch.setattr("reports.views.pages.home.MOST_ROWS", 3)
+    monkeypatch.setattr("reports.domain.reading.home_reading.MOST_ROWS", 3)
 
     counts = texts(client, "/en/", "//*[@class='tally']/li")
 

@@ -67,5 +67,5 @@ def stand(courses, day):
 
 def next_courses(count=3):
     """Announced courses that have not begun, the soonest first, each with its standing. One query."""
-    coming = Course.objects.filter(state=State.OPEN, starts_on__gt=today()).select_related("provider")
+    coming = Course.objects.filter(state=State.OPEN, starts_on__gt=today())
     return stand(coming.with_free(timezone.now()).order_by("starts_on", "pk")[:count], today())

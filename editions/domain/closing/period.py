@@ -6,7 +6,8 @@ from editions.models import ClosingVersion, YearEdition
 
 def covered_years(version: ClosingVersion | None) -> list[int]:
     """Oldest first. Without a version, those that it would cover now. One query."""
-    reports = programme_reports()
-    if version is not None:
+    if version is None:
+        reports = programme_reports()
+    else:
         reports = YearEdition.objects.filter(sha256__in=[row["sha256"] for row in version.document["reports"]])
     return sorted(reports.values_list("year__year", flat=True))

@@ -4,13 +4,12 @@ import datetime as dt
 from collections.abc import Iterator
 from typing import Any
 
-from django.urls import resolve, reverse
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from actionplans.domain.budget.money import Sums
-from core import modules
 from council.models import Institution
 from persian.cities import city_name
 from persian.numbers import rial_in_words
@@ -123,7 +122,7 @@ def listings(rows: HomeRows, words: Words) -> list[Block]:
             "link": _("All jobs and internships"),
         },
     ]
-    return [row for row in found if row["rows"] and modules.allows("urls", resolve(str(row["url"])).view_name)]
+    return [row for row in found if row["rows"]]
 
 
 def item(row: Any, day: dt.date, url: str, details: list[Any], words: Words) -> Block:
