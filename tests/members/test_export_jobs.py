@@ -244,7 +244,7 @@ def test_a_fault_is_told_leaves_nothing_and_can_be_ordered_again(client, staff, 
     with monkeypatch.context() as broken:
         broken.setattr("members.importing.firms.texts", lambda *_args: 1 / 0)
         job = made(staff, ending=ending)
-    assert (job.state, StoredFile.objects.exists(), list(tmp_path.glob("openpyxl*"))) == (State.FAILED, False, [])
+    assert (job.state, StoredFile.objects.exists(), list(tmp_path.glob("tmp*"))) == (State.FAILED, False, [])
 
     client.force_login(staff)
     assert str(exports.problem()) in client.get(page_of(job)).text
