@@ -5,6 +5,7 @@ from members.models.directory import DirectoryCell, DirectoryEntry
 from members.models.enquiry import Enquiry, EnquiryReply
 from members.models.exports import ExportJob
 from members.models.firm import Firm, Representative
+from members.models.import_approval import ApprovalJob
 from members.models.imports import ImportJob
 from members.models.invitation import RepresentativeInvitation
 from members.models.membership import Channel, MembershipGap

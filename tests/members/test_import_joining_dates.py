@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 
 from members.admin.exchange import views
 from members.models import Firm
+from members.services import approval_jobs
 from members.services.corrections import undo_admission
 from members.services.import_approval import approve_batch
 from members.services.leaving import leave_cluster
@@ -63,10 +64,10 @@ def test_batch_refuses_a_future_date(wizard, staff):
         approve_batch([Firm.objects.get(name="Looms").pk], staff, joined_on=today() + dt.timedelta(days=1))
 
 
-def test_second_click_keeps_the_date(wizard, monkeypatch):
-    monkeypatch.setattr(views, "APPROVING_FOR", -1)
+def test_worker_keeps_the_date(wizard, monkeypatch):
     monkeypatch.setattr(views, "APPROVED_AT_ONCE", 1)
-    wizard.press("approve", {"joined_on": jalali(TYPED)}).press("approve")
+    wizard.press("approve", {"joined_on": jalali(TYPED)})
+    approval_jobs.run_waiting()
     assert dates() == {"Dyes": IN_FILE, "Looms": TYPED}
 
 

@@ -2,7 +2,6 @@
 
 import pytest
 
-from members.admin.exchange import views
 from members.models import Firm, ImportJob
 from members.services import imports
 from tests.members import build_firms
@@ -227,19 +226,6 @@ def test_a_list_without_the_numbers_of_firms_is_imported(client, facilitator):
     written(client, job)
 
     assert dict(Firm.objects.values_list("name", "national_id")) == {"Karoon": None, "Dez": None}
-
-
-def test_more_firms_than_a_request_has_time_for_are_approved_by_several(client, staff, monkeypatch):
-    client.force_login(staff)
-    written(client, job := sent(xlsx([HEADS, KAROON, NAKHL]), by=staff))
-    monkeypatch.setattr(views, "APPROVED_AT_ONCE", 1)
-    monkeypatch.setattr(views, "APPROVING_FOR", -1)
-    path = f"/admin/members/importjob/{job.pk}/change/"
-
-    for active in (1, 2):
-        page = client.post(path, {"act": "approve"}, follow=True)
-        assert Firm.objects.active().count() == active
-        assert ('value="approve"' in page.text) == (active == 1)
 
 
 def test_a_blank_cell_says_nothing_of_a_member(client, facilitator):
