@@ -10,6 +10,7 @@
   const line = document.getElementById("line"), tally = document.getElementById("tally"), find = document.getElementById("find");
   const rows = [...form.querySelectorAll(".who")];
   const key = form.dataset.key, again = 4000;
+  const isPartial = "partial" in form.dataset; /* the course has people who are not on this page */
   let sending = false, timer = null;
 
   /* The ticks that the portal has not confirmed: {enrolment: "p" | "a" | ""}. Each is read and written anew, for two tabs. */
@@ -41,8 +42,8 @@
     line.hidden = !words;
   };
   const count = () => {
-    const marked = rows.filter(row => row.querySelector("input:checked")?.value).length;
-    tally.textContent = form.dataset.tally.replace("{n}", digits(marked)).replace("{all}", digits(rows.length));
+    const marked = Number(form.dataset.markedElsewhere) + rows.filter(row => row.querySelector("input:checked")?.value).length;
+    tally.textContent = form.dataset.tally.replace("{n}", digits(marked)).replace("{all}", digits(form.dataset.all));
   };
   const choose = (id, mark) => {
     const box = form.querySelector(`[name="m-${id}"][value="${mark}"]`);
@@ -117,8 +118,9 @@
   let pressed; /* Safari names no submitter before 15.4 */
   form.addEventListener("click", event => { pressed = event.target.closest("button"); });
   form.addEventListener("submit", event => {
-    event.preventDefault();
     const letter = {present: "p", absent: "a"}[(event.submitter ?? pressed)?.value];
+    if (letter && isPartial) return; /* only the portal knows the rest, so the form is sent */
+    event.preventDefault();
     if (!letter) return;
     const changes = {};
     for (const row of rows) {
@@ -133,7 +135,7 @@
 
   /* Finding takes any spelling of a name: kinds of letters, half-spaces and marks do not count. */
   const plain = text => text.toLowerCase().replace(/[\u064b-\u0652\u200c\s]/g, "").replace(/ي|ى/g, "ی").replace(/ك/g, "ک").replace(/[أإآ]/g, "ا").replace(/ة/g, "ه");
-  document.getElementById("find-row").hidden = false;
+  document.getElementById("find-row").hidden = isPartial;
   find.addEventListener("input", () => {
     const asked = plain(find.value);
     for (const row of rows) row.hidden = !plain(row.dataset.name).includes(asked);

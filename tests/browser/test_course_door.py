@@ -66,6 +66,23 @@ def test_nothing_is_lost_when_the_connection_is(visit, client, person_in, course
     assert page.evaluate("Object.keys(localStorage)") == []
 
 
+def test_the_rest_reaches_other_pages(visit, client, person_in, course, monkeypatch):
+    monkeypatch.setattr("trainings.views.door.views.ON_A_PAGE", 2)
+    browser = visit(**PHONE)
+    browser.sign_in(client, person_in("facilitator"))
+    page = browser.page
+    page.goto(door(course))
+    tick(page, "زهرا", "غایب")
+    state_of(page, "زهرا").get_by_text("ذخیره شد").wait_for()
+
+    page.goto(f"{door(course)}?page=2")
+    assert page.locator("#tally").inner_text() == "وضعیت ۱ نفر از ۳ نفر ثبت شده است"
+    page.locator("button[name=rest][value=present]").click()
+    page.get_by_text("وضعیت ۳ نفر از ۳ نفر").wait_for()
+
+    assert marks(course) == {"زهرا احمدی": False, "علی رضایی": True, "مریم موسوی": True}
+
+
 def test_ticks_of_a_closed_page_are_sent_when_it_is_opened_again(visit, client, person_in, course):
     browser = visit(**PHONE, once=True)
     browser.forgive("ERR_INTERNET_DISCONNECTED")

@@ -1,6 +1,7 @@
 """The desk of one course: who has a place, who is offered one, who waits; enrolling, withdrawing, more places."""
 
 from functools import partial
+from operator import attrgetter
 
 from django.contrib import messages
 from django.db import transaction
@@ -18,6 +19,7 @@ from trainings.admin.forms import EnrolForm, SeatsForm
 from trainings.admin.non_members import firm_actions, firm_notes
 from trainings.admin.overview import course_context
 from trainings.domain.namesakes import duplicate_warning, find_namesakes, name_key
+from trainings.domain.roster import Roster
 from trainings.models import Course, Enrolment
 from trainings.registries.payments import withdrawals
 from trainings.services import places, undo
@@ -43,7 +45,7 @@ def course_desk(request, pk):
         return response
     context = course_context(request, course, "people")
     context |= {
-        "groups": groups_of(context["register"], context["accounts"]),
+        **people_page(request, context["register"], context["accounts"]),
         "is_for_all": is_for_all(course, timezone.now()),
         "is_full": course.taken >= course.seats,
         "is_to_come": course.is_open and not has_ended(course),
@@ -89,18 +91,40 @@ def people_actions(request, course):
     ]
 
 
-def groups_of(register, accounts):
-    """People by what holds of them at this moment: an offer whose time is over has lapsed."""
-    now, rows = timezone.now(), sorted(register.everybody, key=lambda row: row.number)
-    outcomes, latest = withdrawals(rows), {row.learner_id: row for row in rows}
-    for row in rows:
-        row.now, row.withdrawal, row.account = row.state_at(now), outcomes[row.pk], accounts.get(row.pk)
+def people_page(request, register, accounts):
+    """The groups follow one another through the pages. Counts and places in the queue are those of the whole course."""
+    groups = groups_of(register)
+    roster = Roster([row for rows in groups.values() for row in rows], request.GET)
+    shown = list(roster.page)
+    outcomes = withdrawals(shown)
+    latest = {row.learner_id: row for row in sorted(register.everybody, key=attrgetter("number"))}
+    for row in shown:
+        row.withdrawal = outcomes[row.pk]
+        row.account = accounts.get(row.pk)
         row.has_fee_choice = has_fee_choice(row)
         row.is_current = latest[row.learner_id] is row and not row.learner.is_removed
+    keys = {row.pk for row in shown}
+    return {
+        "roster": roster,
+        "groups": groups,
+        "shown": {name: [row for row in rows if row.pk in keys] for name, rows in groups.items()},
+        "first_pages": {name: roster.page_number(rows[0]) for name, rows in groups.items() if rows},
+    }
+
+
+def groups_of(register):
+    """People by what holds of them at this moment: an offer whose time is over has lapsed."""
+    now = timezone.now()
+    rows = sorted(register.everybody, key=attrgetter("number"))
+    for row in rows:
+        row.now = row.state_at(now)
+    waiting = [row for row in rows if row.now == Enrolment.State.WAITING]
+    for place, row in enumerate(waiting, 1):
+        row.place_in_line = place
     return {
         "placed": register.enrolled,
         "offered": [row for row in rows if row.now == Enrolment.State.OFFERED],
-        "waiting": [row for row in rows if row.now == Enrolment.State.WAITING],
+        "waiting": waiting,
         "gone": [row for row in rows if row.now in Enrolment.OVER],
     }
 

@@ -20,6 +20,7 @@ from persian.jalali import format_day
 from post.outcome import can_reach
 from trainings.admin.forms import TeacherForm
 from trainings.admin.overview import CORRECT, course_context
+from trainings.domain.roster import Roster
 from trainings.models import Course, CourseSession
 from trainings.services.results import check_correctable, correct_result
 from trainings.services.teachers import send_teacher_link, set_teacher_contact, teacher_url
@@ -58,6 +59,7 @@ def course_attendance(request: HttpRequest, pk: int) -> HttpResponse:
         return response
     context = course_context(request, course, "attendance")
     context |= {"page_actions": actions, "teacher_url": teacher_url(course) if actions.offered else ""}
+    context["roster"] = Roster(context["register"].enrolled, request.GET)
     return render(request, "admin/trainings/course/attendance.html", context, status=actions.status)
 
 

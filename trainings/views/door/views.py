@@ -17,10 +17,12 @@ from persian.jalali import today
 from trainings.documents.signature import people_of, signature_pdf
 from trainings.domain.links import TEACHER
 from trainings.domain.register import by_name, current_session
+from trainings.domain.roster import Roster, name_text
 from trainings.models import Course
 from trainings.services.attendance import mark_unmarked, record_attendance
 
 PERMISSION = "trainings.record_attendance"
+ON_A_PAGE = 500  # one page works without a connection, so it holds all but the largest courses
 MARKS = {"p": True, "a": False, "": None}
 REST_MARKS = {"rest-p": True, "rest-a": False}  # these never replace a mark
 LETTERS = {mark: letter for letter, mark in MARKS.items()}
@@ -81,8 +83,10 @@ def attendance_form(request, session, by, context):
     if request.method == "POST":
         refusal = take_form(request, session, by)
         if refusal is None:
-            return redirect(request.path)
+            return redirect(request.get_full_path())
     rows, course = by_name(rows_of(session)), session.course
+    roster = Roster(rows, request.GET, size=ON_A_PAGE, text=name_text)
+    recorded = sum(row.mark != "" for row in rows)
     context |= {} if context.get("is_teacher") else admin.site.each_context(request)
     context |= {
         "title": _("Attendance"),
@@ -90,7 +94,9 @@ def attendance_form(request, session, by, context):
         "sessions": course.sessions.all(),
         "course": course,
         "rows": rows,
-        "recorded": sum(row.mark != "" for row in rows),
+        "roster": roster,
+        "recorded": recorded,
+        "recorded_elsewhere": recorded - sum(row.mark != "" for row in roster.page),
         "is_early": session.day > today(),
         "may_mark": course.is_open and session.day <= today(),
         "refusal": refusal,
@@ -158,7 +164,7 @@ def take_each(session, marks, by, record=record_attendance):
 
 
 def take_form(request, session, by):
-    """Without script: what was changed on the page, or one mark for all who have none. None when it is kept."""
+    """What was changed on the page, and one mark for all who have none, on any page. None when it is kept."""
     rest = {"present": True, "absent": False}.get(request.POST.get("rest"))
     marks = {key: mark for key, mark in sent_marks(request.POST).items() if is_changed(request.POST, key, mark)}
     if rest is not None:
