@@ -112,6 +112,12 @@ def test_too_many_files(clerk):
     assert "at most 100 files" in page.text
 
 
+def test_too_many_rows_in_all(clerk):
+    content = xlsx([HEADS, *[["Market", "Survey", 40]] * 1001])
+    page = collect(clerk, *(SimpleUploadedFile(name, content) for name in ("a.xlsx", "b.xlsx")))
+    assert "at most 2000 rows in all" in page.text
+
+
 def test_going_on_without_a_bad_file(clerk, union, college):
     page = collect(clerk, filled(clerk, union, Survey=[140]), filled(clerk, college, Course=[70]))
     assert "Has errors" in file_lines(page)[0]

@@ -64,6 +64,12 @@ def test_every_text_is_above_import(clerk, union):
     assert page.tree.xpath("//button[@value='write']/preceding::textarea/text()") == list("ABCDE")
 
 
+def test_words_in_place_of_a_figure_can_be_edited(clerk, union):
+    page = answer(collect(clerk, filled(clerk, union, Survey=["Half, call 09161234567"])), {"meaning-0": "50"})
+    confirm(page, {boxes(page, "progress_word")[0]: "Half"})
+    assert ProgressEntry.objects.values_list("percent", "progress_word").get() == (50, "Half")
+
+
 def test_long_file_has_all_its_boxes(clerk, union, monkeypatch):
     monkeypatch.setattr("spreadsheets.importing.wizard.PREVIEWED", 1)
     page = collect(clerk, filled(clerk, union, Survey=[40, "A"], Fair=[20, "B"]))
