@@ -9,7 +9,6 @@ from django.urls import reverse
 from actionplans import services
 from tests.actionplans import build_plans
 from tests.actionplans.progress_files import import_url
-from tests.simulation.browser import words_of
 from tests.support import build
 
 HEAD_ROW = 4
@@ -71,4 +70,4 @@ def collect(browser, *files):
 
 
 def file_lines(page):
-    return [words_of(line) for line in page.tree.xpath("//ul[@class='import-files']/li/div")]
+    return [" ".join(line.text_content().split()) for line in page.tree.xpath("//ul[@class='import-files']/li/div")]

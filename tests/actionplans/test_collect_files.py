@@ -63,8 +63,8 @@ def test_several_sheets_are_one_import(clerk, union, college):
 def test_each_file_has_a_line(clerk, union):
     page = collect(clerk, filled(clerk, union, Survey=[40], Buyers=[12]), filled(clerk, None))
     assert file_lines(page) == [
-        "Union.xlsx Union · 1 report · 1 reading · 1 empty row (not reported)",
-        "Nobody.xlsx No lead institution · 0 reports · 1 empty row (not reported)",
+        "Union.xlsx Union, 1 report, 1 reading, 1 empty row (not reported)",
+        "Nobody.xlsx No lead institution, 0 reports, 1 empty row (not reported)",
     ]
 
 
@@ -157,7 +157,7 @@ def test_files_that_disagree_are_refused(clerk, union, rows):
 
 def test_same_file_twice_counts_once(clerk, union):
     page = collect(clerk, filled(clerk, union, Survey=[40]), filled(clerk, union, Survey=[40]))
-    assert file_lines(page)[1].startswith("Union.xlsx (2) Union · 0 reports")
+    assert file_lines(page)[1].startswith("Union.xlsx (2) Union, 0 reports")
     assert len(confirm(page).created) == 1
 
 

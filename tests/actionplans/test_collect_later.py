@@ -64,7 +64,7 @@ def test_second_upload_has_nothing_new(send):
     confirm(send())
     page = send()
     assert file_lines(page) == [
-        "Union.xlsx Union · 0 reports · 1 empty row (not reported) · 2 rows not imported",
+        "Union.xlsx Union, 0 reports, 1 empty row (not reported), 2 rows not imported",
     ]
     assert page.find_form(button=WRITE) is None
 

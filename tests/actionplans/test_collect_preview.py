@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from django.utils import translation
 
 from actionplans import services
 from actionplans.models import ProgressEntry
@@ -82,6 +83,12 @@ def test_form_too_large_to_send_is_refused(clerk, union, settings):
     assert "Upload them in parts" in page.text
 
 
+def test_months_question_counts_towards_that_limit(clerk, union, settings):
+    settings.DATA_UPLOAD_MAX_NUMBER_FIELDS = 253
+    assert collect(clerk, filled(clerk, union, Survey=[40, "A", "B"])).find_form(button=WRITE)
+    assert "Upload them in parts" in collect(clerk, filled(clerk, union, month=5, Survey=[40, "A", "B"])).text
+
+
 def test_enter_in_a_box_does_not_import(clerk, union):
     form = collect(clerk, filled(clerk, union, Survey=[40])).form(button=WRITE)
     assert form.buttons[0] == ("act", "answer")
@@ -100,6 +107,12 @@ def test_all_answers_go_with_one_click(clerk, union, survey):
     confirm(page, {boxes(page, purpose)[0]: value for purpose, value in answers.items()})
     rows = ProgressEntry.objects.filter(as_of=DAY).order_by("pk").values_list("percent", "fall_reason", "obstacle")
     assert list(rows) == [(40, "Recounted", ""), (15, "", "No budget")]
+
+
+def test_missing_figure_is_named_in_persian(clerk, union):
+    with translation.override("fa"):
+        page = collect(clerk, filled(clerk, union, Survey=[None, "Waiting"]))
+    assert "پیشرفت ( درصد )" in page.text
 
 
 def test_text_can_take_the_last_figure(clerk, union, survey):
