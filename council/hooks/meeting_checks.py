@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from django.core.paginator import Paginator
 from django.db.models import Exists, F, OuterRef
 from django.urls import reverse
 from django.utils.http import urlencode
@@ -13,6 +14,8 @@ from council.models import AgendaItem, Decision, Meeting, Minutes
 from council.services.moving import left_behind
 from filing.data_checks import DataCheck, Finding
 from persian.jalali import today
+
+MINUTES_AT_ONCE = 20
 
 
 def links_left_behind() -> Iterator[Finding]:
@@ -58,9 +61,9 @@ def published_while_confidential() -> Iterator[Finding]:
 
 def contradicted_decisions() -> Iterator[Finding]:
     """Up to 0.9.0, minutes could be finalised although a decision had lost a voter, its quorum or its rule."""
-    for minutes in Minutes.objects.select_related("meeting").order_by("pk").iterator(chunk_size=20):
-        url = reverse("admin:council_meeting_correct", args=[minutes.meeting_id])
-        for one in find_in_final(minutes):
+    for page in Paginator(Minutes.objects.select_related("meeting").order_by("pk"), MINUTES_AT_ONCE):
+        for one in find_in_final(list(page)):
+            url = reverse("admin:council_meeting_correct", args=[one.decision.agenda_item.meeting_id])
             query = urlencode({"decision": one.decision.pk})
             yield Finding(
                 str(one.decision.pk), str(one), f"{url}?{query}", _("Add a correction that names the decision")
