@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from accounts.domain.current_user import signed_in_user
 from actionplans.domain.replacing import find_uncovered, show_figure
-from actionplans.forms.desks.forms import FigureField, figure_box
+from actionplans.forms.desks.forms import figure_box
 from actionplans.forms.earlier_field import add_earlier_field
 from actionplans.models import LeadReport, ProgressEntry, SupervisionVisit, Verification
 from actionplans.services import leading, returns, visits
@@ -23,6 +23,7 @@ from core.governance import gettext as _
 from core.governance import gettext_lazy
 from filing.models import ImportBatch
 from filing.withholding.views import PublicReasonForm
+from persian.figure_fields import FigureField
 from persian.numbers import number
 
 

@@ -9,7 +9,6 @@ from django.urls import reverse
 from django.utils.translation import get_language
 
 from actionplans.forms.deferred_form import DeferredChangesForm
-from actionplans.forms.desks.forms import FigureField, PercentField
 from actionplans.models import ActionPlan, Funding, PlanProposal
 from actionplans.models.undecided import undecided
 from core.governance import gettext_lazy as _
@@ -17,6 +16,7 @@ from core.refusals import BlockedError
 from council.models import Decision, ProgramYear
 from council.registries import subjects
 from persian.digits import localised
+from persian.figure_fields import FigureField, PercentField
 from persian.numbers import rial
 from persian.pairs import in_language
 

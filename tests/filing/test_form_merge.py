@@ -9,9 +9,9 @@ from django.http import HttpResponse
 from django.utils.datastructures import MultiValueDict
 from django.utils.translation import override
 
-from actionplans.forms.desks.forms import FigureField
 from filing.form_merge import MergingForm
 from filing.versions import RowVersionField
+from persian.figure_fields import FigureField
 from persian.forms import JalaliDateField, JalaliDateTimeField, LocalTimeField, RialField
 from tests.support.page_forms import form_with
 

@@ -6,10 +6,10 @@ from decimal import Decimal
 import pytest
 from django.core.exceptions import ValidationError
 
-from actionplans.forms.desks.forms import FigureField, PercentField
 from council.admin.editor.kinds import Clock
 from members.views.desk.forms import ReviewedForm
 from notices.views.buying.forms import AmountField
+from persian.figure_fields import FigureField, PercentField
 from persian.forms import JalaliDateField, LocalTimeField, PhoneField
 from spreadsheets.importing.values import moment_of, time_of
 

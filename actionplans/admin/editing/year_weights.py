@@ -10,10 +10,10 @@ from actionplans.admin.editing.forms import sum_typed_weights
 from actionplans.domain.shares import FULL, scaled, sum_of
 from actionplans.forms import FigureInput
 from actionplans.forms.deferred_form import DeferredChangesForm
-from actionplans.forms.desks.forms import PercentField
 from actionplans.models import ActionPlan, PlanProposal
 from actionplans.models.undecided import undecided
 from council.models import ProgramYear
+from persian.figure_fields import PercentField
 from persian.numbers import number
 
 

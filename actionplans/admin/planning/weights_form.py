@@ -11,12 +11,12 @@ from django.utils.translation import gettext as _
 from actionplans.domain.defaults import plan_weights, share_weights, typed_weight
 from actionplans.domain.shares import FULL, fitted, sum_of
 from actionplans.forms import FigureInput
-from actionplans.forms.desks.forms import PercentField
 from actionplans.models import ActionPlan
 from actionplans.services.drafts import hold_open_year
 from council.models import ProgramYear
 from filing.versions import RowChanged, VersionedModelForm
 from persian.digits import localised
+from persian.figure_fields import PercentField
 
 
 class WeightForm(VersionedModelForm):

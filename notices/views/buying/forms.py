@@ -8,9 +8,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from actionplans.forms import FigureInput
-from actionplans.forms.desks.forms import FigureField
 from notices.domain.senders import Sender
 from notices.models import Notice
+from persian.figure_fields import FigureField
 from persian.forms import JalaliDateField, NormalisedCharField, RialField
 from persian.jalali import today
 

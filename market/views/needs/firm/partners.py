@@ -9,12 +9,12 @@ from django.utils.translation import gettext_lazy
 
 from accounts.models import User
 from actionplans.forms import FigureInput
-from actionplans.forms.desks.forms import PercentField
 from market.models import AnswerPartner, Need, NeedAnswer
 from market.models.need import WHOLE
 from market.services.answers import stands_with_buyer
 from members.domain.neighbours import neighbours_of
 from members.models import Firm
+from persian.figure_fields import PercentField
 from persian.forms import NormalisedCharField
 
 
