@@ -60,8 +60,6 @@ class Worker:
             if user := User.objects.filter(email=email).first():
                 self.clients[role] = Client(SERVER_NAME="localhost")
                 self.clients[role].force_login(user)
-        gc.collect()
-        gc.freeze()  # as the web server does after its warm-up
 
     def views(self) -> list[str]:
         return list(named_addresses())
@@ -120,6 +118,8 @@ def measure(work: Callable[[], Any]) -> tuple[Cost, Any]:
         queries.append(sql)
         return execute(sql, *arguments)
 
+    gc.collect()  # no run pays for the garbage of others
+    gc.freeze()  # as the web server does after its warm-up
     with connection.execute_wrapper(count):
         started = processor_time()
         result = work()
