@@ -10,12 +10,13 @@ from django.utils.translation import gettext as _
 
 from accounts.models import User
 from members.models import ApprovalJob, Firm, ImportJob
-from members.services.import_approval import APPROVED_AT_A_TIME, approvable, approve_unchanged, invitable
+from members.services.import_approval import approvable, approve_unchanged, invitable
 from members.services.membership import require_past
 from members.services.staff_entry import invite_usable_contact
 from persian.jalali import today
 from post.tasks.leases import DONE, end, ordered, run_oldest, tell
 
+APPROVED_AT_A_TIME = 25  # on SQLite, everybody else who saves waits for the batch
 PERMISSION = "members.approve_firm"
 
 
