@@ -148,6 +148,7 @@ def test_each_decrease_has_its_reason(clerk, union, plan):
     for activity in plan.activities.all():
         build.entry(activity, 50, as_of=MORDAD)
     page = collect(clerk, filled(clerk, union, Survey=[40], Fair=[20]))
+    assert page.text.count("progress decreases without a reason") == 2
     first, second = boxes(page, "fall_reason")
     confirm(press_import(page, {first: "Recounted"}), {second: "Hall lost"})
     reasons = ProgressEntry.objects.filter(as_of=DAY).order_by("pk").values_list("fall_reason", flat=True)
