@@ -197,7 +197,7 @@ BY_NAME = {
     **dict.fromkeys(["contact", "address"], lambda: EMAIL),
     **dict.fromkeys(["sha256", "digest", "root", "previous", "seal"], lambda: SHA256),
 }
-TYPED = {"members.Firm.contact_phone"}
+TYPED = {"members.Firm.contact_phone", "council.Institution.contact_person", "council.Institution.contact_phone"}
 
 
 def copied(column):
