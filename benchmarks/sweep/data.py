@@ -14,6 +14,7 @@ from benchmarks.payments import add_payments
 from benchmarks.reported_plans import add_plans
 from core.paths import PROGRAM
 from council.models import Meeting, ProgramYear
+from council.services import freeze_missing
 from filing import data_checks
 from members.models import Firm
 from ops.demo.startup import load_sample
@@ -55,6 +56,7 @@ def build_office() -> None:
     decision = first.agenda.earliest("order").decisions.get()
     add_plans(year, 9, months=len(month_ends), decision=decision, clerk=User.objects.get(email=CLERK))
     add_firms(range(60))
+    freeze_missing()  # the meetings were written as published, without their minutes
 
 
 def hold_meetings(year: ProgramYear, days: list[dt.date]) -> list[Meeting]:
