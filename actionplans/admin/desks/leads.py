@@ -5,11 +5,13 @@ from collections import defaultdict
 from dataclasses import dataclass
 from functools import cached_property
 
+from django.db.models import Exists, OuterRef
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.admin.desks.progress_groups import PlanRow
 from actionplans.forms.desks.lead_contact import LeadContactForm
+from actionplans.models import Indicator
 from council.models import Institution, ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, month_name, to_jalali
@@ -23,14 +25,15 @@ class Lead:
     institution: Institution | None
     rows: list[PlanRow]
     day: dt.date
+    has_indicators: bool = False  # that are not counted automatically
 
     @property
     def missing(self) -> list[PlanRow]:
         return [row for row in self.rows if row.to_ask or row.returned]
 
     @property
-    def has_unfinished_work(self) -> bool:
-        return any(not line.is_finished for row in self.rows for line in row.lines)
+    def has_sheet(self) -> bool:
+        return self.has_indicators or any(not line.is_finished for row in self.rows for line in row.lines)
 
     @cached_property
     def contact_form(self) -> LeadContactForm | None:
@@ -67,9 +70,21 @@ def group_by_lead(rows: list[PlanRow], year: ProgramYear, day: dt.date) -> list[
 
     A plan stands under today's lead, who is the one to ask, even if it had another on ``day``. One query.
     """
-    leads = {plan.pk: plan.lead for plan in year.plans.select_related("lead").only("year", "lead")}
+    by_hand = Indicator.objects.current().filter(plan=OuterRef("pk"), measure="")
+    plans = year.plans.select_related("lead").annotate(has_indicators=Exists(by_hand)).in_bulk()
     by_lead = defaultdict(list)
+    measuring = set()
     for row in rows:
-        by_lead[leads[row.plan.pk]].append(row)
-    groups = [Lead(institution, led, day) for institution, led in by_lead.items()]
+        plan = plans[row.plan.pk]
+        by_lead[plan.lead].append(row)
+        if plan.has_indicators and not plan.is_stopped_on(day):
+            measuring.add(plan.lead)
+    groups = [Lead(institution, led, day, institution in measuring) for institution, led in by_lead.items()]
     return sorted(groups, key=lambda lead: (lead.institution is None, not lead.missing))
+
+
+def list_other_contacts(leads: list[Lead], day: dt.date) -> list[Lead]:
+    """Institutions with a contact but no plan in the list, so that it can still be erased. One query."""
+    listed = [lead.institution.pk for lead in leads if lead.institution]
+    others = Institution.objects.exclude(contact_person="", contact_phone="").exclude(pk__in=listed)
+    return [Lead(institution, [], day) for institution in others.order_by("sort_text")]
