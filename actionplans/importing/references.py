@@ -61,7 +61,10 @@ class PlanIndex:
     def find(self, number_text: str, title_text: str, year: int | None, day: dt.date | None) -> set[ActionPlan]:
         """All that fit. Without a ``year`` a bare number fits earlier years only beside a plan of the day's year."""
         number, title = named(number_text, title_text)
-        plans = self.by_title.get(head_key(title_text)) if title and not number_text else None
+        plans = self.by_title.get(head_key(title_text), set()) if title or number_text else set()
+        if number_text:  # a title may itself begin with a number
+            stated, _title = named(number_text, "")
+            plans = {plan for plan in plans if plan.number == stated}
         if not plans:
             plans = self.by_title.get(head_key(title), set()) if title else self.by_number.get(number or 0, set())
             plans = {plan for plan in plans if number in (None, plan.number)}

@@ -1,15 +1,18 @@
 """Sheets that come back twice or late, and an import that is both returned and undone."""
 
 import datetime as dt
+from decimal import Decimal
 
 import pytest
 from django.urls import reverse
 
-from actionplans.models import Activity, IndicatorReading, MonthLock, ProgressEntry, Verification
+from actionplans import services
+from actionplans.models import ActionPlan, Activity, Indicator, IndicatorReading, MonthLock, ProgressEntry, Verification
 from filing.models import ImportBatch
+from spreadsheets.reading.sheets import SKIP
 from tests.actionplans import build_plans
-from tests.actionplans.lead_files import build_year, collect, file_lines, filled
-from tests.actionplans.progress_files import answer, boxes, confirm, press_import, undo
+from tests.actionplans.lead_files import HEAD_ROW, as_file, build_year, collect, download, file_lines, filled
+from tests.actionplans.progress_files import answer, boxes, confirm, import_url, press_import, undo
 from tests.simulation.browser import Browser
 from tests.support import build
 
@@ -160,3 +163,78 @@ def test_return_asks_about_a_replaced_reading(send, clerk, plan, reviewer):
     (restore,) = page.tree.xpath("//*[@name='earlier']/descendant-or-self::*/@value[contains(., 'restore')]")
     page.form("earlier").submit({"reason": "Typo", "earlier": restore}).accepted()
     assert IndicatorReading.objects.counting().get().value == 12
+
+
+def test_renamed_namesakes_are_asked_about(clerk, plan, survey):
+    fair = plan.activities.get(number=2)
+    plan.activities.update(title="Workshop", title_en="Workshop")
+    plan.indicators.update(title="Guests", title_en="Guests", measure="")
+    clerk.sign_in()
+    book = download(clerk.client, plan.lead)
+    book.worksheets[0].cell(HEAD_ROW + 2, 8, 70)
+    book.worksheets[1].cell(HEAD_ROW + 2, 9, 33)
+    Activity.objects.filter(pk=fair.pk).update(title="Dezful workshop", title_en="Dezful workshop")
+    Indicator.objects.filter(number=2).update(title="Dezful guests", title_en="Dezful guests")
+    page = collect(clerk, as_file(book, "Union.xlsx"))
+    answers = {
+        option.getparent().get("name"): option.get("value")
+        for option in page.tree.xpath("//select/option[contains(., 'Dezful')]")
+    }
+    assert len(answers) == 2
+    confirm(answer(page, answers))
+    assert ProgressEntry.objects.get().activity == fair
+    assert IndicatorReading.objects.get().indicator.number == 2
+
+
+def send_early(clerk, plan):
+    """Upload the sheet that ``send`` uploads, two days before the month ends."""
+    file = filled(clerk, plan.lead, Survey=[40, "Asked"], Buyers=[12, "Counted"])
+    return clerk.post(f"{import_url()}?month=6", {"file": [file], "value-as_of": "1403-06-29"})
+
+
+def test_removed_texts_are_unticked_later_in_the_month(send, clerk, plan):
+    page = send_early(clerk, plan)
+    confirm(page, {boxes(page, "narrative")[0]: "", boxes(page, "note")[0]: ""})
+    page = send()
+    assert len(boxes(page, "tick")) == 2
+    assert "No rows are selected" in press_import(page).text
+    assert count("all") == [1, 1]
+
+
+def test_unchanged_sheet_adds_nothing_later_in_the_month(send, clerk, plan):
+    confirm(send_early(clerk, plan))
+    assert boxes(send(), "tick") == []
+
+
+def test_last_months_figure_is_a_new_report(send, survey):
+    build.entry(survey, 40, as_of=MORDAD)
+    confirm(send())
+    assert survey.entries.count() == 2
+
+
+def test_activity_that_the_supervisor_cut_stays_on_the_sheet(clerk, plan, survey, supervisor):
+    entry = build.entry(survey, 100, as_of=MORDAD)
+    services.verify_entry(entry=entry, by=supervisor, percent=Decimal(80), reason="One part is missing")
+    clerk.sign_in()
+    row = download(clerk.client, plan.lead).worksheets[0][HEAD_ROW + 1]
+    assert (row[4].value, row[6].value) == ("Survey", 80)
+
+
+@pytest.mark.parametrize("title", ["1. Market", "برنامه ۲: توسعه بازار", "طرح 2"])
+def test_numbered_plan_title_needs_no_question(send, plan, title):
+    ActionPlan.objects.filter(pk=plan.pk).update(title=title, title_en=title)
+    confirm(send())
+    assert count("all") == [1, 1]
+
+
+def test_edit_stays_when_an_equal_file_is_left_out(clerk, plan):
+    files = [filled(clerk, plan.lead, name=name, Survey=[40, "Ring 0916"]) for name in ("a.xlsx", "b.xlsx")]
+    page = collect(clerk, *files)
+    page = press_import(page, {boxes(page, "narrative")[0]: "Ring us", boxes(page, "without")[0]: "on"})
+    assert page.tree.xpath("//textarea/text()") == ["Ring us"]
+
+
+def test_leaving_out_the_only_file_is_no_import(clerk, plan):
+    page = collect(clerk, filled(clerk, plan.lead, month=5, Survey=[40]))
+    page = press_import(page, {boxes(page, "month")[0]: SKIP})
+    assert "No rows are selected" in page.text

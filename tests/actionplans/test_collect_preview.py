@@ -167,7 +167,7 @@ def test_import_confirms_only_what_was_shown(clerk, union, survey):
 def test_removed_text_comes_back_unticked(clerk, union, cleaned):
     page = collect(clerk, filled(clerk, union, Survey=[40, "Call 09161234567"], Fair=[20]))
     confirm(page)
-    assert "Already recorded for this date with another text" in page.text
+    assert "Already recorded with another text" in page.text
     assert cleaned.activity.entries.get() == cleaned
 
 
