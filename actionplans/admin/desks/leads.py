@@ -5,13 +5,12 @@ from collections import defaultdict
 from dataclasses import dataclass
 from functools import cached_property
 
-from django.db.models import Exists, OuterRef
+from django.db.models import F, FilteredRelation, Q
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from actionplans.admin.desks.progress_groups import PlanRow
 from actionplans.forms.desks.lead_contact import LeadContactForm
-from actionplans.models import Indicator
 from council.models import Institution, ProgramYear
 from persian.digits import localised
 from persian.jalali import format_day, month_name, to_jalali
@@ -25,7 +24,6 @@ class Lead:
     institution: Institution | None
     rows: list[PlanRow]
     day: dt.date
-    has_indicators: bool = False  # that are not counted automatically
 
     @property
     def missing(self) -> list[PlanRow]:
@@ -33,7 +31,8 @@ class Lead:
 
     @property
     def has_sheet(self) -> bool:
-        return self.has_indicators or any(not line.is_finished for row in self.rows for line in row.lines)
+        has_unfinished_work = any(not line.is_finished for row in self.rows for line in row.lines)
+        return has_unfinished_work or any(row.takes_readings for row in self.rows)
 
     @cached_property
     def contact_form(self) -> LeadContactForm | None:
@@ -68,23 +67,19 @@ def reminder_line(row: PlanRow) -> str:
 def group_by_lead(rows: list[PlanRow], year: ProgramYear, day: dt.date) -> list[Lead]:
     """Leads who owe a report come first, and plans without a lead last. Otherwise the rows keep their order.
 
-    A plan stands under today's lead, who is the one to ask, even if it had another on ``day``. One query.
+    A plan stands under today's lead, who is the one to ask, even if it had another on ``day``. An institution with a
+    contact is returned even without rows, so that the contact can still be erased. One query.
     """
-    by_hand = Indicator.objects.current().filter(plan=OuterRef("pk"), measure="")
-    plans = year.plans.select_related("lead").annotate(has_indicators=Exists(by_hand)).in_bulk()
-    by_lead = defaultdict(list)
-    measuring = set()
+    of_year = FilteredRelation("led_plans", condition=Q(led_plans__year=year))
+    institutions = Institution.objects.annotate(led=of_year, led_id=F("led__pk")).order_by("sort_text")
+    has_contact = ~Q(contact_person="", contact_phone="")
+    found = list(institutions.filter(Q(led_id__isnull=False) | has_contact))
+    leads = {institution.led_id: institution for institution in found}
+    by_lead: dict[Institution | None, list[PlanRow]] = defaultdict(list)
     for row in rows:
-        plan = plans[row.plan.pk]
-        by_lead[plan.lead].append(row)
-        if plan.has_indicators and not plan.is_stopped_on(day):
-            measuring.add(plan.lead)
-    groups = [Lead(institution, led, day, institution in measuring) for institution, led in by_lead.items()]
+        by_lead[leads.get(row.plan.pk)].append(row)
+    for institution in found:
+        if institution.contact_person or institution.contact_phone:
+            by_lead.setdefault(institution, [])
+    groups = [Lead(institution, led, day) for institution, led in by_lead.items()]
     return sorted(groups, key=lambda lead: (lead.institution is None, not lead.missing))
-
-
-def list_other_contacts(leads: list[Lead], day: dt.date) -> list[Lead]:
-    """Institutions with a contact but no plan in the list, so that it can still be erased. One query."""
-    listed = [lead.institution.pk for lead in leads if lead.institution]
-    others = Institution.objects.exclude(contact_person="", contact_phone="").exclude(pk__in=listed)
-    return [Lead(institution, [], day) for institution in others.order_by("sort_text")]
