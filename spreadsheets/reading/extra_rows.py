@@ -55,9 +55,15 @@ class RowSorter:
 
     RECORD, EMPTY, TOTAL, BAND, REMARK, HEADINGS, OTHER = range(7)
 
-    def __init__(self, heads: list[str], head_cells: Sequence[Any], free_text: Collection[int] = ()) -> None:
-        """``free_text``: the columns in which «مجموع …» may be a name, such as that of an indicator."""
+    def __init__(
+        self, heads: list[str], head_cells: Sequence[Any], free_text: Collection[int], marks: Collection[int]
+    ) -> None:
+        """``free_text``: the columns in which «مجموع …» may be a name, such as that of an indicator.
+
+        ``marks``: the columns that the portal fills in for each record.
+        """
         self.free_text = free_text
+        self.marks = marks
         self.heads = heads
         self.head_cells = [cell for cell in head_cells if not is_nothing(cell)]
         numbering = set(map(head_key, NUMBERING))
@@ -113,6 +119,9 @@ class RowSorter:
         """«جمع …» beside numbers. Other words make it a record, unless a subtotal repeats those of the row above."""
         label = next((word for word in words if TOTAL.match(search_key(word))), None)
         if label is None or any(isinstance(one, dt.date) or DAY.fullmatch(plain(str(one))) for one in filled):
+            return False
+        marks = [cell for at, cell in enumerate(cells) if at in self.marks and cell is not label]
+        if not all(map(is_nothing, marks)):
             return False
         if cells.index(label) in self.free_text and not PLAIN_TOTAL.fullmatch(search_key(label)):
             return False

@@ -209,3 +209,21 @@ def test_offices_own_file_joins_the_sheets(clerk, union):
     page = answer(page, {page.tree.xpath("//select[starts-with(@name, 'value-file_column')]/@name")[0]: "2"})
     confirm(page, {boxes(page, "month")[0]: "collected"})
     assert reported() == [("Survey", 40), ("Course", 70)]
+
+
+def test_rows_titled_total_are_imported(clerk, union, plan):
+    plan.activities.filter(title="Fair").update(title="Total")
+    plan.indicators.filter(title="Members").update(title="Grand total", measure="")
+    confirm(collect(clerk, filled(clerk, union, **{"Total": [20], "Grand total": [12]})))
+    assert ProgressEntry.objects.get().activity.title == "Total"
+    assert IndicatorReading.objects.get().indicator.title == "Grand total"
+
+
+def test_added_total_is_skipped(clerk, union):
+    clerk.sign_in()
+    book = fill(download(clerk.client, union), Survey=[40], Fair=[20])
+    book.active.append([None, None, None, None, "Total", None, None, 60])
+    page = collect(clerk, as_file(book, "Union.xlsx"))
+    assert "This row is a total or subtotal." in page.tree.text_content()
+    confirm(page)
+    assert ProgressEntry.objects.count() == 2
