@@ -11,4 +11,4 @@ if ! command -v npx >/dev/null && ! deploy/apt_install.sh npm; then
     exit
 fi
 # shellcheck disable=SC2086 # a list of paths without spaces
-exec npx --yes @biomejs/biome@2.6.11 check --error-on-warnings "$@" biome.json $files
+exec npx --yes @biomejs/biome@2.6.13 check --error-on-warnings "$@" biome.json $files

@@ -15,7 +15,7 @@ USED = {
     ratelimit.get_rates: ["app", "action", "config"],
     ratelimit.get_cache_key: ["request", "app", "action", "rate", "key", "user"],
     ratelimit.get_ip: ["request"],
-    PasswordResetVerificationProcess.resume: ["request"],
+    PasswordResetVerificationProcess.peek: ["source"],
     PasswordResetVerificationProcess.initial_state: ["user", "email", "phone"],
 }
 
