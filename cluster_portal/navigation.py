@@ -25,7 +25,7 @@ class Entry:
     area: str = ""
     label_without: tuple[tuple[str, Promise | str], ...] = ()
     content: str = ""
-    instead: "Entry | None" = None
+    instead: Entry | None = None
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,7 @@
 """The base of management commands that print translated text."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandParser
@@ -9,8 +9,6 @@ from django.db import transaction
 from django.utils import translation
 
 from core.terminal import command_language
-
-Result = TypeVar("Result")
 
 
 class TranslatedCommand(BaseCommand):
@@ -32,7 +30,7 @@ class TranslatedCommand(BaseCommand):
         with translation.override(options.get("language") or translation.get_language()):
             return super().execute(*args, **options)
 
-    def in_portal_language(self, work: Callable[[], Result], *refusals: type[Exception]) -> Result:
+    def in_portal_language[Result](self, work: Callable[[], Result], *refusals: type[Exception]) -> Result:
         """Work that raises one of ``refusals`` is repeated and rolled back, to raise it in the operator's language."""
         try:
             with translation.override(settings.LANGUAGE_CODE):

@@ -33,7 +33,7 @@ def is_ready(port: int, path: str = "/readyz", timeout: int = 5, *, host: str = 
         with closing(http.client.HTTPConnection(host, port, timeout=timeout)) as client:
             client.request("GET", path)
             return client.getresponse().status == 200
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return False
 
 

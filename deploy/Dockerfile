@@ -1,8 +1,8 @@
 # One image for the pages, the worker, the backups and nginx; deploy/compose.yaml says which container does what.
-FROM debian:bookworm-slim
+FROM python:3.15-slim-bookworm
 
 RUN apt-get update \
-    && apt-get install --yes --no-install-recommends ca-certificates nginx openssl postgresql-client python3-venv \
+    && apt-get install --yes --no-install-recommends ca-certificates nginx openssl postgresql-client \
     && rm -rf /var/lib/apt/lists/* /etc/nginx/sites-enabled/default \
     && useradd --system --home-dir /srv/portal --shell /usr/sbin/nologin portal
 

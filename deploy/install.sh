@@ -4,10 +4,10 @@
 set -eu
 cd "$(dirname "$0")/.."
 requirements=$1
-new_enough='import sys; sys.exit(sys.version_info < (3, 11))'
-# The pinned dependencies have wheels for these only. A free-threaded build needs other wheels.
+new_enough='import sys; sys.exit(sys.version_info < (3, 15))'
+# The pinned dependencies have wheels for this version only. A free-threaded build needs other wheels.
 supported='import sys, sysconfig
-sys.exit(not (3, 11) <= sys.version_info < (3, 16) or sys.implementation.name != "cpython"
+sys.exit(sys.version_info[:2] != (3, 15) or sys.implementation.name != "cpython"
     or bool(sysconfig.get_config_var("Py_GIL_DISABLED")))'
 unfinished=.venv/.unfinished
 
@@ -25,11 +25,11 @@ esac
 is_usable() { [ ! -e $unfinished ] && .venv/bin/python -c "$new_enough" >/dev/null 2>&1; }
 
 # Prefer the system's Python: servers run on it, and it is faster than a locally compiled one.
-case ":$PATH:" in *:/usr/bin:*) own=$(echo /usr/bin/python3.1[1-5]) ;; *) own= ;; esac
+case ":$PATH:" in *:/usr/bin:*) own=/usr/bin/python3.15 ;; *) own= ;; esac
 # Prefer one that can create a virtual environment; one left behind by a system upgrade often cannot.
 python=
 for wanted in "import ensurepip; $supported" "$supported"; do
-    for name in $own python3.11 python3.12 python3.13 python3.14 python3.15 python3 python; do
+    for name in $own python3.15 python3 python; do
         if [ -z "$python" ] && command -v "$name" >/dev/null 2>&1 && "$name" -c "$wanted" >/dev/null 2>&1; then
             python=$name
         fi
@@ -38,14 +38,14 @@ done
 
 no_python() {
     found=$(python3 --version 2>/dev/null || echo "no python3")
-    echo "The portal needs the standard build of Python 3.11 to 3.15, but this machine has $found." >&2
-    echo "Install one of these versions, or uv, which downloads one." >&2
+    echo "The portal needs the standard build of Python 3.15, but this machine has $found." >&2
+    echo "Install it, or uv, which downloads it." >&2
     exit 1
 }
 
 if command -v uv >/dev/null 2>&1; then
     if ! is_usable; then
-        uv venv --quiet --clear --python "${python:-3.11}" .venv || { [ -n "$python" ] || no_python; exit 1; }
+        uv venv --quiet --clear --python "${python:-3.15}" .venv || { [ -n "$python" ] || no_python; exit 1; }
         : >$unfinished
     fi
     echo "Installing $requirements into .venv with uv ..."
@@ -55,7 +55,7 @@ fi
 if ! is_usable || ! .venv/bin/python -m pip --version >/dev/null 2>&1; then
     [ -n "$python" ] || no_python
     if ! { "$python" -m venv --clear --without-pip .venv && : >$unfinished && "$python" -m venv .venv; } >/dev/null 2>&1; then
-        echo "$python cannot create a virtual environment. Install its venv module (on Debian: apt-get install python3-venv)." >&2
+        echo "$python cannot create a virtual environment. Install its venv module (on Debian: apt-get install python3.15-venv)." >&2
         exit 1
     fi
 fi

@@ -53,7 +53,7 @@ class Machine:
         self.media = folder / "media"
         self.has_small_disk = False
 
-    def __enter__(self) -> "Machine":
+    def __enter__(self) -> Machine:
         """Start all services. On failure, stop those already started."""
         try:
             self.prepare()

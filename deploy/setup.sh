@@ -9,7 +9,7 @@ stop() { echo "$*" >&2; exit 1; }
 
 [ "$(id -u)" = 0 ] || stop "Run this as root: it sets up nginx, PostgreSQL and systemd."
 for program in nginx psql openssl python3; do
-    command -v "$program" >/dev/null || stop "$program is missing. Run: apt-get install -y certbot git nginx postgresql python3-venv"
+    command -v "$program" >/dev/null || stop "$program is missing. Run: apt-get install -y certbot git nginx postgresql python3"
 done
 
 id portal >/dev/null 2>&1 || adduser --quiet --system --group --no-create-home --home "$folder" portal

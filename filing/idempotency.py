@@ -40,7 +40,7 @@ def digest(*parts: object) -> str:
     return hashlib.sha256(json.dumps([str(part) for part in parts]).encode()).hexdigest()
 
 
-def content_digest(data: "MultiValueDict[str, Any]", files: "MultiValueDict[str, Any]", *parts: object) -> str:
+def content_digest(data: MultiValueDict[str, Any], files: MultiValueDict[str, Any], *parts: object) -> str:
     """Hash the submitted values and files. The files can be read again afterwards."""
     typed = [(name, values) for name, values in sorted(data.lists()) if not name.startswith(LEFT_OUT)]
     uploads = []
@@ -142,7 +142,7 @@ class OnceAdmin(ListedAdmin):
                 return response
         return self.answer_again(request, claimed.result)
 
-    def log_addition(self, request: HttpRequest, obj: "Model", message: Any) -> Any:
+    def log_addition(self, request: HttpRequest, obj: Model, message: Any) -> Any:
         """Django calls it for each row that a form has added."""
         setattr(request, ADDED, obj)
         return super().log_addition(request, obj, message)

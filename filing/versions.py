@@ -328,7 +328,7 @@ def _readable_rows(field, value):
     try:
         rows = field.queryset.filter(pk__in=keys)
         return _(", ").join(field.label_from_instance(row) for row in rows) or _readable_plain(value)
-    except (ValueError, TypeError, OverflowError):
+    except ValueError, TypeError, OverflowError:
         return _readable_plain(value)
 
 

@@ -44,7 +44,7 @@ def own_senders(user: AnyUser) -> tuple[Any, Any]:
 
 
 class NoticeQuerySet(models.QuerySet["Notice"]):
-    def visible_to(self, user: AnyUser) -> "NoticeQuerySet":
+    def visible_to(self, user: AnyUser) -> NoticeQuerySet:
         """All notices with the view permission; otherwise those whose sender the user represents."""
         if user.has_perm(READ):
             return self
@@ -244,7 +244,7 @@ class NoticeStop(models.Model):
 
 
 class FollowerQuerySet(models.QuerySet["Follower"]):
-    def due(self, now: Any) -> "FollowerQuerySet":
+    def due(self, now: Any) -> FollowerQuerySet:
         """Verified followers whose digest is due, oldest first."""
         return self.filter(confirmed_at__isnull=False, next_at__lte=now).order_by("next_at", "pk")
 

@@ -193,7 +193,7 @@ def in_iso(value):
     """A day as people write it, Jalali or Gregorian, as the ISO day that it is; what is none is refused by its rule."""
     try:
         return parse_any_day(value).isoformat()
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return value
 
 

@@ -21,15 +21,15 @@ class Kind:
     name: str
     label: Any
     staff_readable: bool = False
-    check: Callable[["Message"], bool] | None = None
+    check: Callable[[Message], bool] | None = None
 
 
 _kinds: dict[str, Kind] = {}
-_legacy_checks: dict[str, Callable[["Message"], bool]] = {}
+_legacy_checks: dict[str, Callable[[Message], bool]] = {}
 
 
 def register(
-    name: str, label: Any, *, staff_readable: bool = False, check: Callable[["Message"], bool] | None = None
+    name: str, label: Any, *, staff_readable: bool = False, check: Callable[[Message], bool] | None = None
 ) -> Kind:
     """Declare a kind. ``name`` is stored with each message, so it never changes: ``notices.invitation``.
 
@@ -42,12 +42,12 @@ def register(
     return _kinds[name]
 
 
-def register_legacy(pattern: str, check: Callable[["Message"], bool]) -> None:
+def register_legacy(pattern: str, check: Callable[[Message], bool]) -> None:
     """A check for messages that release 0.2.0 queued without a kind, and whose key begins with this pattern."""
     _legacy_checks[pattern] = check
 
 
-def still_applies(message: "Message") -> bool:
+def still_applies(message: Message) -> bool:
     if not modules.allows("message_kinds", message.kind_name):
         return False
     if kind := find(message.kind_name):

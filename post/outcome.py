@@ -27,7 +27,7 @@ class Outcome:
     repeated: int = 0
     unreachable: tuple[str, ...] = ()
 
-    def __add__(self, other: "Outcome") -> "Outcome":
+    def __add__(self, other: Outcome) -> Outcome:
         names = tuple(dict.fromkeys(self.unreachable + other.unreachable))
         return Outcome(self.queued + other.queued, self.repeated + other.repeated, names)
 

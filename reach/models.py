@@ -30,23 +30,23 @@ def left_to_colleagues(user: AnyUser | None) -> Any:
 
 
 class VisitQuerySet(models.QuerySet["Visit"]):
-    def visible_to(self, user: AnyUser) -> "VisitQuerySet":
+    def visible_to(self, user: AnyUser) -> VisitQuerySet:
         """Staff only. On a firm that they represent: at most their own visits, where no colleague can make them."""
         if not user.has_perm("reach.view_visit"):
             return self.none()
         by_others = Q(firm__in=Firm.objects.of(user).values("pk")) & ~Q(visited_by=user.pk)
         return self.exclude(by_others | Q(firm__in=left_to_colleagues(user).values("pk")))
 
-    def in_person(self) -> "VisitQuerySet":
+    def in_person(self) -> VisitQuerySet:
         return self.filter(kind=Visit.Kind.VISIT)
 
-    def calls(self) -> "VisitQuerySet":
+    def calls(self) -> VisitQuerySet:
         return self.filter(kind=Visit.Kind.CALL)
 
-    def to_follow_up(self) -> "VisitQuerySet":
+    def to_follow_up(self) -> VisitQuerySet:
         return self.filter(follow_up_on__isnull=False, followed_up_on=None)
 
-    def due(self, day: dt.date) -> "VisitQuerySet":
+    def due(self, day: dt.date) -> VisitQuerySet:
         return self.to_follow_up().filter(follow_up_on__lte=day)
 
 

@@ -222,23 +222,35 @@ def stub_python(machine, name, version, build="cpython"):
     machine.stub(f"bin/{name}", f'{body}\n[ "$2" != venv ] || cp "$0" .venv/bin/python')
 
 
-@pytest.mark.parametrize("python", [((3, 10),), ((3, 16),), ((3, 14), "free-threaded"), ((3, 11), "pypy")], ids=str)
+@pytest.mark.parametrize("python", [((3, 14),), ((3, 16),), ((3, 15), "free-threaded"), ((3, 15), "pypy")], ids=str)
 def test_a_python_without_wheels_is_not_used(machine, python):
     stub_python(machine, "python3", *python)
     refused = machine.run("install.sh", "requirements.txt")
-    assert (refused.returncode, "Python 3.11 to 3.15" in refused.stderr) == (1, True)
+    assert (refused.returncode, "Python 3.15" in refused.stderr) == (1, True)
 
     machine.stub("bin/uv", "exit 2")  # it cannot download one
     refused = machine.run("install.sh", "requirements.txt")
-    assert (refused.returncode, "Python 3.11 to 3.15" in refused.stderr) == (1, True)
+    assert (refused.returncode, "Python 3.15" in refused.stderr) == (1, True)
 
     machine.stub("bin/uv")
     assert machine.run("install.sh", "requirements.txt").returncode == 0
-    assert "--python 3.11 .venv" in machine.calls("uv")[-2]
+    assert "--python 3.15 .venv" in machine.calls("uv")[-2]
 
     stub_python(machine, "python", (3, 15))
     assert machine.run("install.sh", "requirements.txt").returncode == 0
     assert "--python python .venv" in machine.calls("uv")[-2]
+
+
+def test_old_environment_is_replaced_only_with_a_supported_python(machine):
+    stub_python(machine, "python3", (3, 11))
+    environment = Path(shutil.copy(machine.folder / "bin/python3", machine.folder / ".venv/bin/python"))
+
+    assert machine.run("install.sh", "requirements.txt").returncode == 1
+    assert "Python 3.11" in environment.read_text()
+
+    stub_python(machine, "python3.15", (3, 15))
+    assert machine.run("install.sh", "requirements.txt").returncode == 0
+    assert "Python 3.15" in environment.read_text()
 
 
 def test_an_environment_that_somebody_made_with_a_newer_python_is_kept(machine):

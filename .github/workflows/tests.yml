@@ -27,6 +27,12 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: .node-version
       - run: make ${{ matrix.target }}
 
   # This job has never run. `make windows-check` runs the same tests under Wine.
@@ -39,7 +45,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: pip install . -r deploy/smoke_requirements.txt
       - run: cluster-portal version
       - run: python manage.py test tests/journeys

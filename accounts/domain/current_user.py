@@ -1,13 +1,13 @@
 """Types for the user of a request."""
 
-from typing import TypeAlias, cast
+from typing import cast
 
 from django.contrib.auth.models import AnonymousUser
 from django.http import HttpRequest
 
 from accounts.models import User
 
-AnyUser: TypeAlias = User | AnonymousUser
+type AnyUser = User | AnonymousUser
 
 
 def signed_in_user(request: HttpRequest) -> User:

@@ -4,9 +4,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import wraps
-from typing import Any, TypeVar
+from typing import Any
 
-Result = TypeVar("Result")
 _results: ContextVar[dict[object, Any]] = ContextVar("shared lookups")
 
 
@@ -19,7 +18,7 @@ def sharing_lookups() -> Iterator[None]:
         _results.reset(token)
 
 
-def shared_lookup(lookup: Callable[..., Result]) -> Callable[..., Result]:
+def shared_lookup[Result](lookup: Callable[..., Result]) -> Callable[..., Result]:
     @wraps(lookup)
     def cached(user: object) -> Result:
         results = _results.get({})

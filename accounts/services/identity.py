@@ -44,7 +44,7 @@ def account_for(
     try:
         with transaction.atomic():
             created: User = open_account(identifier=address, full_name=full_name, is_proved=is_proved)
-    except (ValidationError, IntegrityError):
+    except ValidationError, IntegrityError:
         if user := claim_address(address, full_name, same_person, by):  # a concurrent request opened it
             return user
         raise

@@ -78,7 +78,7 @@ def can_open(request: HttpRequest, url: str) -> bool:
             return False
         try:
             response = get_page(request, url)
-        except (BadRequest, Http404, PermissionDenied, SuspiciousOperation):
+        except BadRequest, Http404, PermissionDenied, SuspiciousOperation:
             return False
         if "Location" not in response or leads_to_sign_in(response):
             return response.status_code == HTTPStatus.OK

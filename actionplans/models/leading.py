@@ -35,17 +35,17 @@ def definition_of(indicator: Indicator) -> str:
 
 
 class LeadReportQuerySet(models.QuerySet["LeadReport"]):
-    def visible_to(self, user: AnyUser) -> "LeadReportQuerySet":
+    def visible_to(self, user: AnyUser) -> LeadReportQuerySet:
         """Only for users who record progress, and representatives of the sending institution."""
         if user.has_perm("actionplans.record_progress"):
             return self
         return self.filter(institution__in=institutions_of(user).values("pk"))
 
-    def of_year(self, year: ProgramYear) -> "LeadReportQuerySet":
+    def of_year(self, year: ProgramYear) -> LeadReportQuerySet:
         rows = self.filter(Q(activity__plan__year=year) | Q(indicator__plan__year=year))
         return rows.select_related("activity__plan__year", "indicator__plan__year", "institution", "sent_by")
 
-    def waiting(self) -> "LeadReportQuerySet":
+    def waiting(self) -> LeadReportQuerySet:
         """Reports awaiting acceptance or dismissal."""
         return self.filter(state=LeadReport.State.SENT)
 

@@ -14,16 +14,16 @@ from persian.fields import NormalisedTextField, optional_link, required_link, us
 
 
 class PaperCorrectionQuerySet(models.QuerySet):
-    def pending(self) -> "PaperCorrectionQuerySet":
+    def pending(self) -> PaperCorrectionQuerySet:
         return self.filter(state=PaperCorrection.State.PENDING)
 
-    def in_force(self) -> "PaperCorrectionQuerySet":
+    def in_force(self) -> PaperCorrectionQuerySet:
         return self.filter(state=PaperCorrection.State.APPLIED, decision__revocation=None)
 
-    def visible_to(self, user: AnyUser) -> "PaperCorrectionQuerySet":
+    def visible_to(self, user: AnyUser) -> PaperCorrectionQuerySet:
         return self if user.has_perm("council.view_decision") else self.in_force()
 
-    def with_file_for(self, user: AnyUser) -> "PaperCorrectionQuerySet":
+    def with_file_for(self, user: AnyUser) -> PaperCorrectionQuerySet:
         """An applied correction's scan can also be opened through its ``PaperMinutes``."""
         return self if user.has_perm("council.view_decision") else self.none()
 

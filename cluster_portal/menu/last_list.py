@@ -68,5 +68,5 @@ def previous_view(request: HttpRequest) -> str:
     try:
         previous = urlsplit(request.headers.get("Referer", ""))
         return resolve(previous.path).view_name if previous.netloc == request.get_host() else ""
-    except (Resolver404, ValueError):
+    except Resolver404, ValueError:
         return ""

@@ -109,7 +109,7 @@ def read_only_fact(admin: Any, request: HttpRequest, row: Model, name: str) -> F
     """A form's read-only field, unless it is empty."""
     try:
         value = read_value(admin, request, row, name)
-    except (AttributeError, ValueError):  # like Django: a row that is being added lacks its relations
+    except AttributeError, ValueError:  # like Django: a row that is being added lacks its relations
         return None
     return Fact(name, capfirst(str(label_for_field(name, type(row), admin))), value) if value else None
 

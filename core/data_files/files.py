@@ -263,7 +263,7 @@ def amount(value):
         number = exact(value)
         if number is None or not number.is_finite():
             raise InvalidOperation
-    except (InvalidOperation, ValidationError):
+    except InvalidOperation, ValidationError:
         raise ValueError(_("Expected a number.")) from None
     return number
 

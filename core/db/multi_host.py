@@ -27,7 +27,7 @@ class EitherServer(psycopg.Connection[Any]):
     stale = 0  # pool drains still due; a connection being opened escapes the first
 
     @classmethod
-    def connect(cls, conninfo: str = "", **wanted: Any) -> "EitherServer":
+    def connect(cls, conninfo: str = "", **wanted: Any) -> EitherServer:
         cls.begin_to_watch(conninfo, wanted)
         if not cls.only_to_read:
             try:

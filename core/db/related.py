@@ -1,14 +1,11 @@
 """Reuse loaded rows as the targets of a foreign key."""
 
 from collections.abc import Iterable
-from typing import TypeVar
 
 from django.db.models import Model
 
-M = TypeVar("M", bound=Model)
 
-
-def attach(rows: Iterable[M], field: str, targets: Iterable[Model]) -> list[M]:
+def attach[M: Model](rows: Iterable[M], field: str, targets: Iterable[Model]) -> list[M]:
     """Like ``select_related(field)``, without the join. A target that is not given loads on access, as usual."""
     found = list(rows)
     by_key = {target.pk: target for target in targets}

@@ -22,7 +22,7 @@ from post.models import Message
 
 
 class MailRuleQuerySet(models.QuerySet):
-    def in_force(self, day: dt.date) -> "MailRule | None":
+    def in_force(self, day: dt.date) -> MailRule | None:
         """The rule that holds on ``day``: the newest that began by then; None before the first. One query."""
         return self.filter(periods.in_force(day, end=None)).order_by("-valid_from").first()
 
@@ -93,14 +93,14 @@ class MailRule(models.Model):
 
 
 class BallotQuerySet(models.QuerySet):
-    def running(self) -> "BallotQuerySet":
+    def running(self) -> BallotQuerySet:
         return self.filter(decision__state=Decision.State.PROPOSED)
 
-    def open_on(self, day: dt.date) -> "BallotQuerySet":
+    def open_on(self, day: dt.date) -> BallotQuerySet:
         """Running ones that take votes on that day."""
         return self.running().filter(periods.in_force(day, start=None, end="last_day"))
 
-    def over(self, day: dt.date) -> "BallotQuerySet":
+    def over(self, day: dt.date) -> BallotQuerySet:
         """Running ballots past their last day, whose result is still to be recorded."""
         return self.running().filter(last_day__lt=day)
 

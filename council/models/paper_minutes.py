@@ -12,7 +12,7 @@ from persian.jalali import today
 
 
 class PaperMinutesQuerySet(models.QuerySet):
-    def visible_to(self, user: AnyUser) -> "PaperMinutesQuerySet":
+    def visible_to(self, user: AnyUser) -> PaperMinutesQuerySet:
         """Council members and staff see every scan; the public sees the released ones of decisions in force."""
         if user.has_perm("council.view_decision"):
             return self

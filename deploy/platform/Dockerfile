@@ -1,5 +1,5 @@
 # The whole portal in one container, for a hosting platform. Copy it and main.py beside manage.py.
-FROM python:3.13-slim
+FROM python:3.15-slim
 
 WORKDIR /app
 COPY requirements.txt ./

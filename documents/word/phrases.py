@@ -1,8 +1,7 @@
 """Find the phrases that run against the direction of their Word run.
 
 Word orders everything in a ``w:rtl`` run from right to left, also Latin words and the numbers of a date
-(ISO 29500-1, 17.3.2.30). Possessive quantifiers keep the time linear in the text's length. Groups have none, because
-early releases of Python 3.11 match those wrongly.
+(ISO 29500-1, 17.3.2.30). Possessive quantifiers keep the time linear in the text's length.
 """
 
 import re

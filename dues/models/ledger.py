@@ -32,7 +32,7 @@ RECEIVED = Q(is_credit_transfer=False, is_waiver=False, amount__gt=0)
 REFUNDED = Q(is_credit_transfer=False, amount__lt=0)
 
 
-def amount_field() -> "models.BigIntegerField[int, int]":
+def amount_field() -> models.BigIntegerField[int, int]:
     return models.BigIntegerField(_("amount (rials)"), validators=[MinValueValidator(1), MaxValueValidator(MOST_RIALS)])
 
 
@@ -53,7 +53,7 @@ def account_keys(rows: models.QuerySet[Any], successor: str) -> models.QuerySet[
 
 
 class ChargeQuerySet(models.QuerySet["Charge"]):
-    def visible_to(self, user: AnyUser) -> "ChargeQuerySet":
+    def visible_to(self, user: AnyUser) -> ChargeQuerySet:
         """Whoever manages dues sees every member's charges; a firm's people see its own."""
         return self if user.has_perm("dues.view_charge") else self.filter(firm__in=Firm.objects.of(user).values("pk"))
 
@@ -132,7 +132,7 @@ class Charge(models.Model):
 
 
 class PaymentQuerySet(AppendOnlyQuerySet):
-    def visible_to(self, user: AnyUser) -> "PaymentQuerySet":
+    def visible_to(self, user: AnyUser) -> PaymentQuerySet:
         """Firms and learners see their own. Others' course fees also need the right to see who is enrolled."""
         if not user.is_authenticated:
             return self.none()
@@ -142,18 +142,18 @@ class PaymentQuerySet(AppendOnlyQuerySet):
             return self.filter(Q(charge__in=charges) | Q(charge__merged_into__in=charges) | own_courses)
         return self if user.has_perm("trainings.view_enrolment") else self.filter(Q(enrolment=None) | own_courses)
 
-    def counting(self) -> "PaymentQuerySet":
+    def counting(self) -> PaymentQuerySet:
         return self.filter(reversal=None)
 
-    def credited(self) -> "PaymentQuerySet":
+    def credited(self) -> PaymentQuerySet:
         """Money that reached an account, from the bank or from the payer's credit."""
         return self.counting().filter(is_waiver=False, amount__gt=0)
 
-    def received(self) -> "PaymentQuerySet":
+    def received(self) -> PaymentQuerySet:
         """Money that came in: no waivers, refunds or credit transfers, and nothing reversed."""
         return self.counting().filter(RECEIVED)
 
-    def with_subject(self) -> "PaymentQuerySet":
+    def with_subject(self) -> PaymentQuerySet:
         """Load each row's ``subject`` and reversal in the same query."""
         charges = [f"charge{via}__{name}" for via in ("", "__merged_into") for name in ("firm", "schedule")]
         people = [f"enrolment{via}__{name}" for via in ("", "__replaced_by") for name in ("firm", "course", "learner")]
@@ -260,7 +260,7 @@ class Payment(models.Model):
 
 
 class ReversalQuerySet(AppendOnlyQuerySet):
-    def visible_to(self, user: AnyUser) -> "ReversalQuerySet":
+    def visible_to(self, user: AnyUser) -> ReversalQuerySet:
         return self.filter(payment__in=Payment.objects.visible_to(user))
 
 
@@ -302,10 +302,10 @@ class PublishedPayment(models.Model):
 
 
 class ReceiptQuerySet(models.QuerySet["Receipt"]):
-    def visible_to(self, user: AnyUser) -> "ReceiptQuerySet":
+    def visible_to(self, user: AnyUser) -> ReceiptQuerySet:
         return self.filter(charge__in=Charge.objects.visible_to(user))
 
-    def pending(self) -> "ReceiptQuerySet":
+    def pending(self) -> ReceiptQuerySet:
         return self.filter(state=Receipt.State.PENDING)
 
 

@@ -22,12 +22,12 @@ YEARS_BACK = 5
 MONTHS = 12
 
 
-def fee_field(label: Any) -> "models.BigIntegerField[int, int]":
+def fee_field(label: Any) -> models.BigIntegerField[int, int]:
     return models.BigIntegerField(label, validators=[MinValueValidator(0), MaxValueValidator(MOST_RIALS)])
 
 
 class FeeScheduleQuerySet(models.QuerySet["FeeSchedule"]):
-    def visible_to(self, _user: Any) -> "FeeScheduleQuerySet":
+    def visible_to(self, _user: Any) -> FeeScheduleQuerySet:
         """The fees are public."""
         return self
 

@@ -30,7 +30,7 @@ def english() -> Any:
 
 
 class ClosingReportQuerySet(models.QuerySet["ClosingReport"]):
-    def visible_to(self, user: AnyUser) -> "ClosingReportQuerySet":
+    def visible_to(self, user: AnyUser) -> ClosingReportQuerySet:
         return self if user.has_perm("editions.view_closingreport") else self.filter(is_published=True)
 
 
@@ -84,7 +84,7 @@ class ClosingReport(models.Model):
 
 
 class ClosingVersionQuerySet(AppendOnlyQuerySet):
-    def visible_to(self, user: User | AnonymousUser) -> "ClosingVersionQuerySet":
+    def visible_to(self, user: User | AnonymousUser) -> ClosingVersionQuerySet:
         return self.filter(models.Exists(ClosingReport.objects.visible_to(user)))
 
 

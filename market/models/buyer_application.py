@@ -12,7 +12,7 @@ APPOINT = "council.add_institutionagent"
 
 
 class BuyerApplicationQuerySet(models.QuerySet["BuyerApplication"]):
-    def visible_to(self, user: AnyUser) -> "BuyerApplicationQuerySet":
+    def visible_to(self, user: AnyUser) -> BuyerApplicationQuerySet:
         return self if user.has_perm(APPOINT) else self.none()
 
 

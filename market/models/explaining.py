@@ -19,17 +19,17 @@ from persian.fields import NormalisedTextField, part_of, required_link, user_lin
 
 
 class NeedQuestionQuerySet(models.QuerySet["NeedQuestion"]):
-    def visible_to(self, user: AnyUser) -> "NeedQuestionQuerySet":
+    def visible_to(self, user: AnyUser) -> NeedQuestionQuerySet:
         """Answered questions are as visible as the request; others only to the asking firm and the buyer."""
         seen = self.filter(need__in=Need.objects.visible_to(user).values("pk"))
         own = Q(firm__in=Firm.objects.of(user).values("pk"))
         asked = Q(need__in=Need.objects.run_by(user).values("pk")) if user.is_authenticated else Q(pk__in=[])
         return seen.filter(Q(answered_at__isnull=False) | own | asked)
 
-    def answered(self) -> "NeedQuestionQuerySet":
+    def answered(self) -> NeedQuestionQuerySet:
         return self.filter(answered_at__isnull=False)
 
-    def waiting(self) -> "NeedQuestionQuerySet":
+    def waiting(self) -> NeedQuestionQuerySet:
         return self.filter(answered_at__isnull=True)
 
 

@@ -15,17 +15,17 @@ from persian.fields import NormalisedCharField, part_of, required_link
 
 
 class AnswerPartnerQuerySet(models.QuerySet["AnswerPartner"]):
-    def visible_to(self, user: AnyUser) -> "AnswerPartnerQuerySet":
+    def visible_to(self, user: AnyUser) -> AnswerPartnerQuerySet:
         """Partners of bids that the user may see, and invitations to the user's firms."""
         if not user.is_authenticated:
             return self.none()
         answers = NeedAnswer.objects.visible_to(user).values("pk")
         return self.filter(Q(answer__in=answers) | Q(firm__in=Firm.objects.of(user).values("pk")))
 
-    def confirmed(self) -> "AnswerPartnerQuerySet":
+    def confirmed(self) -> AnswerPartnerQuerySet:
         return self.filter(confirmed_at__isnull=False)
 
-    def waiting(self, now: Any) -> "AnswerPartnerQuerySet":
+    def waiting(self, now: Any) -> AnswerPartnerQuerySet:
         """Unanswered invitations for open requests."""
         needs = {"answer__need__state": "open", "answer__need__deadline__gt": now}
         return self.filter(confirmed_at=None, answer__state=NeedAnswer.State.SUBMITTED, **needs)

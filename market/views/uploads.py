@@ -35,7 +35,7 @@ def retained_file(data: Any, by: User) -> StoredFile | None:
     raise ValidationError(_("The file you chose earlier is no longer stored. Choose it again."), code="expired")
 
 
-def as_upload(file: StoredFile) -> "ContentFile[bytes]":
+def as_upload(file: StoredFile) -> ContentFile[bytes]:
     with default_storage.open(file.path) as content:
         return ContentFile(content.read(), name=file.name)
 

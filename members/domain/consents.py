@@ -22,7 +22,7 @@ class Statement(NamedTuple):
     is_refused: bool
     when: Moment
 
-    def overrides(self, other: "Statement") -> bool:
+    def overrides(self, other: Statement) -> bool:
         return self.is_refused and other.is_given and self.when >= other.when
 
 

@@ -10,11 +10,11 @@ from persian.fields import NormalisedCharField, NormalisedTextField, optional_li
 
 
 class EnquiryQuerySet(models.QuerySet["Enquiry"]):
-    def visible_to(self, user: object) -> "EnquiryQuerySet":
+    def visible_to(self, user: object) -> EnquiryQuerySet:
         """Only the firm's representatives; staff do not read customers' messages."""
         return self.filter(firm__in=Firm.objects.of(user).values("pk"))
 
-    def waiting(self) -> "EnquiryQuerySet":
+    def waiting(self) -> EnquiryQuerySet:
         """Enquiries not marked as answered."""
         return self.filter(answered_at=None)
 
@@ -43,7 +43,7 @@ class Enquiry(models.Model):
 
 
 class EnquiryReplyQuerySet(models.QuerySet["EnquiryReply"]):
-    def visible_to(self, user: object) -> "EnquiryReplyQuerySet":
+    def visible_to(self, user: object) -> EnquiryReplyQuerySet:
         return self.filter(enquiry__in=Enquiry.objects.visible_to(user).values("pk"))
 
 

@@ -9,7 +9,7 @@ from persian.fields import user_link
 
 
 class InvitationQuerySet(models.QuerySet["RepresentativeInvitation"]):
-    def open(self) -> "InvitationQuerySet":
+    def open(self) -> InvitationQuerySet:
         """Unused and in time, to a firm that has not left, from somebody who has not left it."""
         inviter = Representative.objects.filter(firm=models.OuterRef("firm"), user=models.OuterRef("invited_by"))
         return self.filter(

@@ -74,7 +74,7 @@ class OnePer(Move):
 class Conflict:
     """Two rows of which a firm can have only one. ``rows`` begins with the one that is retained by default."""
 
-    relation: "Relation"
+    relation: Relation
     rule: OnePer
     rows: tuple[Any, Any]
 

@@ -30,7 +30,7 @@ def may_hold_data(file: Path, key: str) -> bool:
             if name == MANIFEST:
                 rows = json.loads(b"".join(content))["rows"]
                 return any(rows.get(table) for table in FIRST_TABLES)
-    except (BackupError, OSError, ValueError):
+    except BackupError, OSError, ValueError:
         return True
     return True
 

@@ -57,7 +57,7 @@ def count(kind: str, page: str, took: float, *, is_fault: bool = True) -> None:
     try:
         with NOTE.change() as book:
             add(of_today(book)[kind], page, took, is_fault=is_fault)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         logger.warning("%s: a page could not be counted", kind)
 
 

@@ -31,7 +31,7 @@ def page_status() -> int:
         with connection.getresponse() as response:
             response.read()
             return response.status
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return 0
     finally:
         connection.close()

@@ -128,7 +128,7 @@ def what_is_there(ask: Callable[[str], Any]) -> tuple[int, str, int, bool]:
         cluster = ask("SELECT name FROM council_cluster")
         samples = ask("SELECT count(*) FROM accounts_user WHERE is_sample AND is_active")[0]
         account = ask("SELECT 1 FROM accounts_user LIMIT 1")
-    except (sqlite3.Error, psycopg.Error):
+    except sqlite3.Error, psycopg.Error:
         return 0, "", 0, False
     return administrators, cluster[0] if cluster else "", samples, account is not None
 

@@ -38,7 +38,7 @@ def recover_settings(talk: Talk, known: Settings) -> Settings:
             if is_locked and not key:
                 return {}
             found = values_in(verified_settings(file, key))
-        except (BackupError, OSError):
+        except BackupError, OSError:
             talk.say(_("%(file)s cannot be read, and is skipped.") % {"file": file})
             continue
         if not found.get("SECRET_KEY"):  # a developer's portal has none

@@ -142,7 +142,7 @@ def read_gateway(text: str) -> str:
     name = GATEWAYS.get(text.strip().lower(), text.strip())
     try:
         import_string(name)
-    except (ImportError, ValueError):
+    except ImportError, ValueError:
         words = _("Class not found. Enter your gateway’s module and class, such as %(example)s.")
         raise ValueError(words % {"example": "our_sms.Gateway"}) from None
     return name

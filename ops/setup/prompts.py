@@ -31,7 +31,7 @@ class Draft:
         try:
             found = json.loads(path.read_text(encoding="utf-8"))
             self.answers = {name: str(value) for name, value in found.items() if name in QUESTIONS}
-        except (OSError, ValueError, AttributeError):
+        except OSError, ValueError, AttributeError:
             self.answers = {}  # there is none, or a killed machine left half of one
 
     def keep(self, name: str, value: str) -> None:

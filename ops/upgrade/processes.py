@@ -31,7 +31,7 @@ def begin_anew() -> str:
     try:
         for state in before.values():
             os.kill(int(state["MainPID"]), signal.SIGTERM)
-    except (PermissionError, ProcessLookupError):
+    except PermissionError, ProcessLookupError:
         return f"{BY_HAND}: {by_root}"
     if not until(lambda: all(is_replaced(state_of(unit), before[unit]) for unit in UNITS)):
         return f"Web and worker were stopped and have not restarted. Check: systemctl status {' '.join(UNITS)}"

@@ -33,7 +33,7 @@ def ask(url: str, fields: dict[str, Any]) -> dict[str, Any]:
         raise Busy(UNTRUSTED if is_certificate_error(error) else SILENT) from None
     try:
         answer = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         answer = None
     if not isinstance(answer, dict):
         raise Busy(UNREADABLE)

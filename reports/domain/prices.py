@@ -20,7 +20,7 @@ class Prices:
     base_year: int | None = None  # by default the latest
 
     @classmethod
-    def of(cls, years: Iterable[ProgramYear]) -> "Prices":
+    def of(cls, years: Iterable[ProgramYear]) -> Prices:
         return cls({year.year: index.value for year in years if (index := index_of(year))})
 
     @property

@@ -21,10 +21,10 @@ from persian.pairs import shown
 
 
 class NewsItemQuerySet(models.QuerySet["NewsItem"]):
-    def public(self) -> "NewsItemQuerySet":
+    def public(self) -> NewsItemQuerySet:
         return self.filter(is_published=True)
 
-    def visible_to(self, user: Any) -> "NewsItemQuerySet":
+    def visible_to(self, user: Any) -> NewsItemQuerySet:
         """Those who write news also preview the drafts."""
         return self.all() if user.has_perm("reports.view_newsitem") else self.public()
 

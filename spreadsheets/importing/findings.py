@@ -19,7 +19,7 @@ class Findings:
     def add(self, text: Any, sheet: str = "", *rows: int) -> None:
         self.rows.setdefault((sheet, str(text)), set()).update(rows)
 
-    def extend(self, other: "Findings") -> None:
+    def extend(self, other: Findings) -> None:
         for (sheet, text), rows in other.rows.items():
             self.add(text, sheet, *rows)
 

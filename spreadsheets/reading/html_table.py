@@ -56,7 +56,7 @@ def text_of(texts: list[str]) -> str:
 class Shape:
     """A table's ``cells`` with content, and those of its current ``row``. ``beside``: those of the row around it."""
 
-    parent: "Shape | None"
+    parent: Shape | None
     beside: set[int]
     row: set[int] = field(default_factory=set)
     cells: set[int] = field(default_factory=set)

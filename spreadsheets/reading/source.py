@@ -35,7 +35,7 @@ class Source:
         """The rows in which the headings can be."""
         return self.book.grid(name, SEARCHED + 2) if self.book else Grid(self.grids[name].rows[: SEARCHED + 2])
 
-    def detached(self) -> "Source":
+    def detached(self) -> Source:
         """A copy without the file: the sheets that were read, and those others that are small enough to offer."""
         spare = SPARE_CHARACTERS
         for name in self.names:

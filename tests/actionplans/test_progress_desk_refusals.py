@@ -53,7 +53,7 @@ def test_what_is_no_percent_is_refused_in_its_row(client, facilitator):
     _plan, activities = approved_plan(*["5"] * len(typed))
     client.force_login(facilitator)
 
-    refused = problems(save(client, *map(row, activities, typed)))
+    refused = problems(save(client, *map(row, activities, typed, strict=True)))
 
     assert {typed[number - 1]: said for number, said in refused.items()} == {one: [NUMBER] for one in typed}
     assert [entries(one) for one in activities] == [[]] * len(typed)

@@ -80,7 +80,7 @@ def test_every_list_refuses_every_column_that_it_does_not_declare(staff):
             request.user = staff
             try:
                 model_admin.get_changelist_instance(request)
-            except (IncorrectLookupParameters, SuspiciousOperation):
+            except IncorrectLookupParameters, SuspiciousOperation:
                 refused.append(name)
             else:
                 answered.append(f"{model_admin}: {name}")

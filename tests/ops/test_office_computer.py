@@ -56,7 +56,7 @@ class Computer:
     def following(self, commands, key):
         """Run the manual's lines, of which the last starts the portal. The package is installed already."""
         script = commands.replace(EXAMPLE_FOLDER, str(self.drive))
-        script = script.replace("python3 -m venv .venv && ", "").replace('pip install "$clone"\n', "")
+        script = script.replace("python3.15 -m venv .venv && ", "").replace('pip install "$clone"\n', "")
         script = script.replace("cluster-portal start\n", "exec cluster-portal start\n")
         with self.log.open("w") as log:
             process = subprocess.Popen(

@@ -42,7 +42,8 @@ def windows_path(path):
 
 def environment():
     """Nothing of the tests' settings, and downloaded libraries in place of the package index."""
-    kept = {name: value for name, value in os.environ.items() if name.startswith("WINE") or name in {"PATH", "HOME"}}
+    names = {"PATH", "HOME", "PIP_IGNORE_REQUIRES_PYTHON"}
+    kept = {name: value for name, value in os.environ.items() if name.startswith("WINE") or name in names}
     return kept | {"LC_ALL": "C.UTF-8", "PIP_COMPILE": "0", "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": r"C:\wheels"}
 
 

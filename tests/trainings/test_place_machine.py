@@ -83,7 +83,7 @@ class Places(RuleBasedStateMachine):
             self.model = after
         try:
             service()
-        except (ValidationError, CertificateRefused):
+        except ValidationError, CertificateRefused:
             assert not is_allowed
         else:
             assert is_allowed

@@ -29,7 +29,7 @@ from ops.setup.questions import QUESTIONS
 from tests.support.manual import code_blocks
 
 pytestmark = pytest.mark.usefixtures("windows", "english")
-POSIX = re.compile(r"\b(?:rm|ls|sudo|python3) |/media/|/bin/|~/|\$\w")
+POSIX = re.compile(r"\b(?:rm|ls|sudo|python3[.\d]*) |/media/|/bin/|~/|\$\w")
 
 
 def test_commands_speak_english(monkeypatch):

@@ -1,4 +1,4 @@
-"""Before Python 3.13, Windows' clock ticks every 15.6 ms, so consecutive saves can have the same time."""
+"""With a coarse clock, consecutive saves can have the same time."""
 
 import time_machine
 from django.utils import timezone

@@ -17,15 +17,15 @@ from trainings.models.vacancy import Vacancy, own_of
 
 
 class ApplicationQuerySet(models.QuerySet["Application"]):
-    def sent(self) -> "ApplicationQuerySet":
+    def sent(self) -> ApplicationQuerySet:
         """Applications that were verified and forwarded."""
         return self.filter(sent_at__isnull=False)
 
-    def originals(self) -> "ApplicationQuerySet":
+    def originals(self) -> ApplicationQuerySet:
         """One for each applicant and vacancy: sent applications without their later additions."""
         return self.sent().filter(addition_to=None)
 
-    def visible_to(self, user: AnyUser) -> "ApplicationQuerySet":
+    def visible_to(self, user: AnyUser) -> ApplicationQuerySet:
         """Only the poster's representatives; staff do not read applications."""
         return self.sent().filter(vacancy__in=Vacancy.objects.filter(own_of(user)).values("pk"))
 
@@ -38,7 +38,7 @@ class Application(ContactProof):
     """
 
     courses: list[str]
-    parts: list["Application"]
+    parts: list[Application]
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     vacancy = part_of(Vacancy, _("job or internship"), related_name="applications")
@@ -79,7 +79,7 @@ class Application(ContactProof):
 
 
 class ApplicationReplyQuerySet(models.QuerySet["ApplicationReply"]):
-    def visible_to(self, user: AnyUser) -> "ApplicationReplyQuerySet":
+    def visible_to(self, user: AnyUser) -> ApplicationReplyQuerySet:
         return self.filter(application__in=Application.objects.visible_to(user))
 
 

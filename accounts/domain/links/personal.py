@@ -30,7 +30,7 @@ class Refusal(models.TextChoices):
 class LinkRefusedError(Exception):
     """``text`` says why, in the reader's language. ``holders`` may use the link once they have shown who they are."""
 
-    def __init__(self, reason: Refusal, text: Any = "", holders: Iterable["Holder"] = ()) -> None:
+    def __init__(self, reason: Refusal, text: Any = "", holders: Iterable[Holder] = ()) -> None:
         super().__init__(reason.value)
         self.reason = reason
         self.text = text or reason.label

@@ -46,15 +46,15 @@ def sign_sender(user_id: int) -> str:
     return signing.Signer(salt="accounts.kept").sign(str(user_id))
 
 
-def sender_of(posted: "QueryDict") -> int | None:
+def sender_of(posted: QueryDict) -> int | None:
     """The id of the user for whom the form was rendered; None if absent or forged."""
     try:
         return int(signing.Signer(salt="accounts.kept").unsign(posted.get(SENDER, "")))
-    except (signing.BadSignature, ValueError):
+    except signing.BadSignature, ValueError:
         return None
 
 
-def read_form(request: "HttpRequest") -> KeptForm | None:
+def read_form(request: HttpRequest) -> KeptForm | None:
     """The sent form without passwords, codes and files. None for pages of the account, and for what is too long."""
     if at_the_door(request):
         return None

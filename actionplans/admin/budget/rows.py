@@ -28,7 +28,7 @@ class Totals:
     left: Decimal | None
 
     @classmethod
-    def of(cls, lines: list[BudgetLine]) -> "Totals":
+    def of(cls, lines: list[BudgetLine]) -> Totals:
         approved = [line for line in lines if not line.funding.is_open]
         return cls(
             pledged=millions([line.amount for line in lines]),

@@ -16,7 +16,7 @@ def by_plan(items: list[Any]) -> list[list[Any]]:
     return list(groups.values())
 
 
-def page_of(items: list[Any], number: str | None) -> tuple["Page[Any]", list[Any]]:
+def page_of(items: list[Any], number: str | None) -> tuple[Page[Any], list[Any]]:
     """Return the page and its items. An item with a decision stays in view, even if the pages have shifted."""
     pages: list[list[Any]] = [[]]
     for group in by_plan(items):

@@ -63,7 +63,7 @@ class Change:
     def kind(self) -> str:
         return kind_of(self.key)
 
-    def reversed(self) -> "Change":
+    def reversed(self) -> Change:
         return Change(self.key, self.field, self.after, self.before, self.row)
 
 

@@ -99,7 +99,7 @@ class Item:
     action: Label
     title: tuple[str, str]
     facts: Sequence[Fact] = field(default_factory=tuple)
-    parts: Sequence["Item"] = field(default_factory=tuple)
+    parts: Sequence[Item] = field(default_factory=tuple)
     changes: Sequence[Difference] | None = None
     is_hidden: bool = False
     table: tuple[Label, Label] | None = None

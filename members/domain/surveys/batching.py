@@ -2,16 +2,13 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
-from typing import TypeVar
 
 from members.domain.surveys.suppression import LEAST_TOTAL
-
-Change = TypeVar("Change")
 
 LEAST_CHANGED = LEAST_TOTAL
 
 
-def releasable(
+def releasable[Change](
     changes: Iterable[Change],
     *,
     cells: Callable[[Change], Iterable[Hashable]],

@@ -38,7 +38,7 @@ class Published:
     section_ids: tuple[int, ...]
 
     @classmethod
-    def of(cls, survey: ReturnRound) -> "Published":
+    def of(cls, survey: ReturnRound) -> Published:
         """One query."""
         rows = survey.published_returns.values_list("firm_id", "cell", "amounts", "first", "until")
         versions = [Version(firm, cell, tuple(amounts), first, until) for firm, cell, amounts, first, until in rows]

@@ -90,7 +90,7 @@ def chosen_language(*, is_asking: bool) -> str:
             typed = (
                 input(f"زبان / Language:  1) فارسی  2) English [{'1' if default == 'fa' else '2'}]: ").strip().lower()
             )
-        except (EOFError, KeyboardInterrupt):
+        except EOFError, KeyboardInterrupt:
             raise Stop("", INTERRUPTED) from None
         if not typed or typed in LANGUAGES:
             return LANGUAGES.get(typed, default)

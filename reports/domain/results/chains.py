@@ -19,7 +19,7 @@ class Chain:
         return self.first + len(self.steps)
 
     @property
-    def last_step(self) -> "Chain":
+    def last_step(self) -> Chain:
         return Chain(self.last - 1, self.steps[-1:])
 
     def index(self, year: int) -> Fraction:
