@@ -5,6 +5,8 @@ import datetime as dt
 import pytest
 from django.utils import translation
 
+from actionplans.importing.progress.lead_sheets import name_file
+from council.models import Institution
 from persian.jalali import format_day
 from tests.actionplans.lead_files import HEAD_ROW, build_year, download, sheet_url
 from tests.actionplans.progress_files import import_url
@@ -59,6 +61,10 @@ def test_file_is_named_for_lead_and_month(desk, plan):
     response = desk.get(sheet_url(plan.lead))
     response.getvalue()
     assert "Union 1403-06.xlsx" in response["Content-Disposition"]
+
+
+def test_file_name_has_no_zwnj():
+    assert name_file(Institution(name="اتحادیه نخل‌داران"), TIR) == "اتحادیه نخل داران 1403-04"
 
 
 @pytest.mark.parametrize("month", [0, 12, 13])
