@@ -76,7 +76,7 @@ def test_unvalidated_full_text_index_is_no_damage(database, monkeypatch):
     """This is the answer of SQLite 3.44 on a read-only connection."""
     verdict = "unable to validate the inverted index for FTS5 table main.a: attempt to write a readonly database"
     connected = MagicMock()
-    connected.execute.return_value.fetchone.side_effect = [(1,), (verdict,)]
+    connected.execute.return_value.fetchone.side_effect = [(1,), (verdict,), ("ok",)]
     monkeypatch.setattr(sqlite3, "connect", lambda *_args, **_options: connected)
 
     assert check_database(database) is Condition.SOUND
