@@ -4,6 +4,7 @@ import datetime as dt
 
 import pytest
 from django.core import mail
+from lxml import html
 
 from post.tasks import date_check
 from tests.support.forms import submit_form
@@ -40,8 +41,12 @@ def test_question_precedes_the_tasks(clerk):
     assert page.index("until you confirm it") < page.index('id="todo"')
 
 
-def test_account_page_lists_the_question(clerk):
-    assert QUESTION in clerk.get("/en/accounts/").text
+def test_account_page_leads_to_the_question(clerk):
+    (dashboard,) = html.fromstring(clerk.get("/en/accounts/").text).xpath(
+        "//main//a[contains(., 'Go to the admin')]/@href"
+    )
+
+    assert QUESTION in clerk.get(dashboard).text
 
 
 def test_question_is_jalali_in_persian(clerk):
