@@ -106,6 +106,7 @@ def make_world(cast):
         "accounts:digest_stop token": morning.UNSUBSCRIBE.token(person.pk),
         "accounts:invitation token": invitations.token_of(person, person.email),
         "year": 1403,
+        "admin:actionplans_lead_contact pk": institution.pk,
         "admin:actionplans_lead_sheet month": 2,
         "admin:actionplans_lead_sheet lead": 0,
         "admin:actionplans_month_close month": 2,
