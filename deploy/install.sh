@@ -24,8 +24,11 @@ esac
 # An environment that was once complete is never removed for that: a portal may be running from it.
 is_usable() { [ ! -e $unfinished ] && .venv/bin/python -c "$new_enough" >/dev/null 2>&1; }
 
-# Prefer the system's Python: servers run on it, and it is faster than a locally compiled one.
-case ":$PATH:" in *:/usr/bin:*) own=/usr/bin/python3.15 ;; *) own= ;; esac
+# Prefer the system's Python: servers run on it, and other users cannot run one that lies in a home folder.
+own=
+for folder in /usr/bin /usr/local/bin; do
+    case ":$PATH:" in *:$folder:*) own="$own $folder/python3.15" ;; esac
+done
 # Prefer one that can create a virtual environment; one left behind by a system upgrade often cannot.
 python=
 for wanted in "import ensurepip; $supported" "$supported"; do
