@@ -1,6 +1,6 @@
 """Conversion of decoded images."""
 
-from PIL import Image
+lazy from PIL import Image
 
 LEVELS = range(2**16)
 
