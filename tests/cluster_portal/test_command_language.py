@@ -120,7 +120,7 @@ def test_work_that_is_repeated_for_its_error_message_stores_nothing():
 def test_createsuperuser_follows_the_rule_too(tmp_path, terminal, is_english):
     words = ["createsuperuser", "--no-input", "--email", "no address", "--full_name", "x", "--skip-checks"]
     environment = {"PATH": os.environ["PATH"], "PORTAL_FOLDER": str(tmp_path), "DEBUG": "1", "LANG": terminal}
-    environment |= {"PYTHONUTF8": "1", "DATABASE_URL": database_url()}
+    environment |= {"DATABASE_URL": database_url()}
 
     done = subprocess.run(
         [sys.executable, settings.BASE_DIR / "manage.py", *words],

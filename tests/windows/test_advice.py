@@ -2,10 +2,8 @@
 
 import errno
 import html
-import io
 import os
 import re
-import sys
 from unittest.mock import Mock
 
 import pytest
@@ -39,16 +37,13 @@ def test_commands_speak_english(monkeypatch):
     assert "سامانه" not in command.what_next()
 
 
-def test_redirected_streams_are_utf8(monkeypatch):
+def test_working_directory_is_exported(monkeypatch, tmp_path):
     monkeypatch.setattr(os, "environ", {})
-    for name in ("stdin", "stdout", "stderr"):
-        monkeypatch.setattr(sys, name, io.TextIOWrapper(io.BytesIO("یزد".encode()), encoding="cp1256"))
+    monkeypatch.chdir(tmp_path)
 
-    system.prepare_terminal()
+    system.export_working_directory()
 
-    assert sys.stdin.read() == "یزد"
-    assert sys.stdout.encoding == "utf-8"
-    assert os.environ["PYTHONUTF8"] == "1"
+    assert os.environ["PWD"] == str(tmp_path)
 
 
 def test_backslashes_survive_notepad():
