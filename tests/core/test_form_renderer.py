@@ -4,6 +4,7 @@ import re
 
 import pytest
 from django import forms
+from django.contrib.admin.widgets import AdminFileWidget, FilteredSelectMultiple
 from django.template import engines
 from django.urls import reverse
 
@@ -169,3 +170,11 @@ def test_a_choice_whose_last_option_has_gone_shows_its_error():
         person = forms.ModelChoiceField(User.objects.none(), required=False)
 
     assert 'name="person"' in drawn("{{ form|crispy }}", form=PersonForm({"person": "1"}))
+
+
+@pytest.mark.parametrize("widget", [FilteredSelectMultiple("roles", is_stacked=False), AdminFileWidget()])
+def test_admin_widget_names_its_help(widget):
+    class Form(forms.Form):
+        box = forms.Field(widget=widget, help_text="Help")
+
+    assert 'aria-describedby="id_box_helptext"' in str(Form()["box"])
