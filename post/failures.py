@@ -8,6 +8,7 @@ import ssl
 
 from post.channels import ADDRESS, Refused, is_enough, reply_in
 from post.gateways.responses import NUMBER, NeedsStaff, own_sentence
+from post.mail_headers import NO_MAILBOX
 
 PERMANENT = range(500, 600)
 STATUS = re.compile(r"(?<![\d.])[45]\.(\d{1,3}\.\d{1,3})(?!\.?\d)")  # the enhanced status code of RFC 3463
@@ -50,7 +51,7 @@ def fault_of(error: Exception) -> Fault:
         classify = fault_of_content if isinstance(error, smtplib.SMTPDataError) else fault_of_sender
         return classify(*reply_in(error))
     if isinstance(error, Refused):
-        return Fault.ADDRESS if own_sentence(str(error)) == NUMBER else Fault.CONTENT
+        return Fault.ADDRESS if own_sentence(str(error)) in (NUMBER, NO_MAILBOX) else Fault.CONTENT
     if isinstance(error, CONNECTION_ERRORS):
         return Fault.CHANNEL
     return Fault.SETUP if isinstance(error, NeedsStaff) else Fault.TEMPORARY

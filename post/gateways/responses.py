@@ -1,4 +1,4 @@
-"""SMS providers' errors and how they are handled.
+"""SMS providers' errors and how they are handled, and the portal's own refusal of an email address.
 
 Each maps to a fixed, translatable sentence and the provider's error code. Staff can thus see why even a one-time code
 failed, and keys or texts that a provider echoes never reach the admin.
@@ -9,6 +9,7 @@ from collections.abc import Mapping
 
 from django.utils.translation import gettext_noop as _
 
+from post.mail_headers import NO_MAILBOX
 from post.stored_texts import display_text
 
 
@@ -52,6 +53,7 @@ SENTENCES = (
     AWAY := _("It did not reach the telephone."),
     BLOCKED := _("The person takes no SMS from this line."),
     STOPPED := _("It was stopped on its way."),
+    NO_MAILBOX,
 )
 SAID = re.compile(r"(?:\w+: )?(.+?)( \(-?\d{1,3}\))?")  # three digits cannot leak a one-time code
 
