@@ -178,3 +178,13 @@ def test_admin_widget_names_its_help(widget):
         box = forms.Field(widget=widget, help_text="Help")
 
     assert 'aria-describedby="id_box_helptext"' in str(Form()["box"])
+
+
+@pytest.mark.parametrize(("page", "name"), [("accounts/user", "groups"), ("auth/group", "permissions")])
+def test_picker_names_its_help(client, groups, page, name):
+    client.force_login(build.user(is_staff=True, is_superuser=True))
+
+    html = client.get(f"/en/admin/{page}/add/").text
+
+    assert f'aria-describedby="id_{name}_helptext"' in re.search(rf'<\w+ [^>]*name="{name}"[^>]*>', html)[0]
+    assert f'id="id_{name}_helptext"' in html
