@@ -3,6 +3,7 @@
 import os
 import pty
 import re
+import shutil
 import subprocess
 import sys
 import termios
@@ -34,16 +35,28 @@ threading.Event().wait()
 """
 REGISTER_BROWSER = r'reg add HKCR\http\shell\open\command /ve /f /d "C:\Python\pythonw.exe C:\browser.py %%1"'
 NUMBERS = count(1)
+# For a mirror that has no Python 3.15 for Windows. 3.14 lacks lazy imports, and UTF-8 as the default.
+IS_PYTHON_3_14 = os.environ["WINDOWS_PYTHON"] == "3.14"
+LIKE_PYTHON_3_15 = {"PYTHONUTF8": "1", "PIP_IGNORE_REQUIRES_PYTHON": "1"}
+LAZY = re.compile(r"^lazy (?=import |from )", re.MULTILINE)
 
 
 def windows_path(path):
     return str(PureWindowsPath("C:/", path.relative_to(DRIVE_C)))
 
 
+def copy_source(file, copy):
+    copy.parent.mkdir(parents=True, exist_ok=True)
+    shutil.copy(file, copy)
+    if IS_PYTHON_3_14 and copy.suffix == ".py":
+        copy.write_text(LAZY.sub("", copy.read_text()))
+
+
 def environment():
     """Nothing of the tests' settings, and downloaded libraries in place of the package index."""
-    names = {"PATH", "HOME", "PIP_IGNORE_REQUIRES_PYTHON"}
-    kept = {name: value for name, value in os.environ.items() if name.startswith("WINE") or name in names}
+    kept = {name: value for name, value in os.environ.items() if name.startswith("WINE") or name in {"PATH", "HOME"}}
+    if IS_PYTHON_3_14:
+        kept |= LIKE_PYTHON_3_15
     return kept | {"LC_ALL": "C.UTF-8", "PIP_COMPILE": "0", "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": r"C:\wheels"}
 
 

@@ -24,7 +24,7 @@ from tests.support.http_user import HttpUser
 from tests.support.images import image
 from tests.support.manual import code_blocks
 from tests.support.static_copy import Copy
-from tests.support.wine import BROWSER, DRIVE_C, PREFIX, PROFILE, REGISTER_BROWSER, Window, run
+from tests.support.wine import BROWSER, DRIVE_C, PREFIX, PROFILE, REGISTER_BROWSER, Window, copy_source, run
 
 PORT = 8000
 SOURCE = PROFILE / "Downloads" / "cluster-portal"
@@ -159,8 +159,7 @@ def test_install():
     require_free_port(str(PORT), advice="the check needs it")
     names = subprocess.check_output(["git", "ls-files", "-z"], cwd=settings.BASE_DIR, text=True)
     for name in filter(None, names.split("\0")):
-        (SOURCE / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(settings.BASE_DIR / name, SOURCE / name)
+        copy_source(settings.BASE_DIR / name, SOURCE / name)
     USB.mkdir()
     (PREFIX / "dosdevices" / "e:").symlink_to(USB)
     OPENED.touch()
