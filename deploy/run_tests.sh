@@ -1,11 +1,12 @@
 #!/bin/sh
 # Run the test suite for the Makefile. Installs the programs that it needs, and ends with each run's result and duration
 # and with the tests that could not run. With REQUIRE_ALL_TESTS=1, a missing program is a failure.
-# usage: deploy/run_tests.sh smoke|ordinary|ci|release|remaining|extended|postgresql ...
+# usage: deploy/run_tests.sh smoke|ordinary|record|ci|release|remaining|extended|postgresql ...
 set -eu
 cd "$(dirname "$0")/.."
 python=.venv/bin/python
 extended="(browser or long or race or simulation or nginx or system_postgresql or release)"
+testmon="--testmon --testmon-forceselect"  # runs only the tests whose record is missing or out of date
 excluded=
 summary=
 status=0
@@ -46,7 +47,7 @@ once() {
 case " $* " in *" extended "* | *" remaining "* | *" ci "* | *" release "*)
     if CHROMIUM=$(deploy/chromium.sh); then export CHROMIUM; else exclude browser "no Chromium could be installed"; fi
 esac
-if [ "$*" != ordinary ] && [ "$*" != smoke ]; then
+if [ "$*" != ordinary ] && [ "$*" != smoke ] && [ "$*" != record ]; then
     deploy/nginx.sh >/dev/null || exclude nginx "nginx is not installed"
     deploy/postgres.sh >/dev/null || exclude system_postgresql "only the embedded PostgreSQL is available"
 fi
@@ -56,6 +57,7 @@ for name in "$@"; do
     case $name in
         smoke) paths=tests/journeys; run "Short journeys on SQLite" "not $extended" env -u DATABASE_URL ;;
         ordinary) run "Ordinary tests on SQLite" "not $extended" env -u DATABASE_URL ;;
+        record) run "Ordinary tests, recorded" "not $extended" env -u DATABASE_URL PYTEST_ADDOPTS="$testmon" ;;
         extended) run "Extended tests on SQLite" "$extended" env -u DATABASE_URL ;;
         postgresql) run "All tests on PostgreSQL" "not browser" on_postgresql ;;
         ci) once "CI's other tests" "not release" ;;
