@@ -1,6 +1,12 @@
 """The SQLite backend maps its file into memory and notices when the file is replaced."""
 
+import os
+import subprocess
+import sys
+from urllib.parse import quote
+
 import pytest
+from django.conf import settings
 from django.db import connection
 
 from core.db.sqlite3.base import DatabaseWrapper
@@ -25,3 +31,23 @@ def test_a_connection_is_unusable_once_its_file_is_replaced(tmp_path):
     opened.close()
 
     assert (before, after) == (True, False)
+
+
+def run_checks_on(url):
+    """Every command begins with these checks."""
+    environment = {"ENV_FILE": os.devnull, "DEBUG": "1", "DATABASE_URL": url}
+    command = [sys.executable, settings.BASE_DIR / "manage.py", "check"]
+    return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+
+
+def test_checks_create_no_lost_file(tmp_path):
+    result = run_checks_on(f"sqlite:///{tmp_path}/db.sqlite3")
+
+    assert result.returncode == 0, result.stderr
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_checks_need_no_postgresql_server(tmp_path):
+    result = run_checks_on(f"postgres://portal@{quote(str(tmp_path), safe='')}/portal")
+
+    assert result.returncode == 0, result.stderr

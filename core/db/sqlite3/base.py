@@ -3,14 +3,21 @@
 from pathlib import Path
 from typing import Any
 
-from django.db.backends.sqlite3 import base
+from django.db.backends.sqlite3 import base, features
 
 from core.db.change_tracking import TrackedDatabase
+
+
+class DatabaseFeatures(features.DatabaseFeatures):
+    # Django would ask the database in the system checks of every command. That creates a lost file, and stops
+    # `restore` on a damaged one.
+    supports_json_field = True
 
 
 class DatabaseWrapper(TrackedDatabase, base.DatabaseWrapper):
     """Detects at the next request that the database file was replaced."""
 
+    features_class = DatabaseFeatures
     opened: tuple[int, int] | None = None
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
