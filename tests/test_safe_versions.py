@@ -31,8 +31,8 @@ def test_no_pinned_version_is_older_than_the_lowest_safe_one(name):
     requirements = (settings.BASE_DIR / name).read_text(encoding="utf-8")
 
     assert unsafe(requirements) == {}
-    planted = re.sub(r"^django==\S+", "django==5.2.19", requirements, flags=re.MULTILINE)
-    assert unsafe(planted) == {"django": ("5.2.19", SAFE["django"]["lowest"])}
+    planted = re.sub(r"^django==\S+", "django==6.1.3", requirements, flags=re.MULTILINE)
+    assert unsafe(planted) == {"django": ("6.1.3", SAFE["django"]["lowest"])}
 
 
 def test_each_line_names_its_advisory_and_its_day():
