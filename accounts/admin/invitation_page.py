@@ -57,7 +57,8 @@ def warn_if_locked_out(request: HttpRequest, person: User) -> None:
     if not copy_obstacle(person):
         text = _("No message can reach %(person)s. An administrator can copy their invitation link under “Users”.")
     elif is_reachable(person) and not proved_addresses(person):
-        if all(needs_invitation(person, address) for address in (person.email, person.mobile) if can_reach(address)):
+        reachable = [address for address in (person.email, person.mobile) if address and can_reach(address)]
+        if all(needs_invitation(person, address) for address in reachable):
             text = _("No invitation has been sent to %(person)s. An administrator can send one under “Users”.")
     elif not person.has_usable_password():
         text = _("No sign-in code can reach %(person)s. An administrator can set their password under “Users”.")

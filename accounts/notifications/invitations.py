@@ -63,7 +63,7 @@ def tell_appointed(
     to = message_address(user, proved)
     is_invited = not proved
     if is_invited:
-        reachable = filter(can_reach, (user.email, user.mobile))
+        reachable = [address for address in (user.email, user.mobile) if address and can_reach(address)]
         covered = [address for address in reachable if is_address_checked or not needs_invitation(user, address)]
         if not covered and needs_invitation(user, to):
             return None

@@ -7,6 +7,7 @@ from urllib.parse import unquote, urljoin, urlsplit
 
 from allauth.account.utils import perform_login
 from django.apps import apps
+from django.conf import settings
 from django.contrib.auth import logout
 from django.core.exceptions import BadRequest, PermissionDenied, SuspiciousOperation
 from django.http import Http404, HttpRequest, HttpResponse, QueryDict
@@ -51,7 +52,7 @@ def switch_role(request: HttpRequest, role: str, target: str) -> HttpResponse:
     if user is None and not (role == VISITOR and is_demo_request(request)):
         raise PermissionDenied
     logout(request)
-    set_sample_language(get_language())
+    set_sample_language(get_language() or settings.LANGUAGE_CODE)
     response: HttpResponse = redirect("reports:home")
     if user:
         user.refresh_from_db(fields=["language"])

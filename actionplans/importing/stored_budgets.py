@@ -63,7 +63,7 @@ def find_unreplaced_lines(draft: ActionPlan, new: list[Funding]) -> list[tuple[F
     """Return the undecided lines that no new one takes the place of, and whether each has payments."""
     unused = Counter(map(pledge_key, new))
     stored = draft.fundings.filter(decision=None).annotate(payment_count=Count("payments"))
-    unreplaced = []
+    unreplaced: list[tuple[Funding, bool]] = []
     # Those with payments are replaced first, because they cannot be removed.
     for funding in sorted(stored, key=lambda funding: (not funding.payment_count, funding.pk)):
         if unused[pledge_key(funding)]:

@@ -4,6 +4,7 @@ import datetime as dt
 from collections.abc import Mapping
 from decimal import Decimal
 from functools import partial
+from typing import Any
 
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
@@ -185,8 +186,8 @@ def other_weights(correction: PaperCorrection) -> dict[ActionPlan, str]:
 def apply(correction: PaperCorrection) -> None:
     if correction.kind == Kind.DATE:
         move_date(correction)
-    plans = ActionPlan.objects.filter(pk__in=[correction.plan_id])
-    titles = plans.values("title", "title_en").first()
+    plans = ActionPlan.objects.filter(pk=correction.plan_id) if correction.plan_id else ActionPlan.objects.none()
+    titles: Any = plans.values("title", "title_en").first()
     record_entry(correction)
     if titles:
         correct_namesakes(plans.get(), dict(titles), reason=correction.reason, by=correction.recorded_by)

@@ -46,7 +46,7 @@ class Ending:
         self.final_reports = {
             report.sha256
             for report in (self.row.versions if self.row else [])
-            if report.state == YearEdition.State.PUBLISHED and report.as_of >= report.year.end
+            if report.state == YearEdition.State.PUBLISHED and report.as_of and report.as_of >= report.year.end
         }
 
     def track(self) -> Track:

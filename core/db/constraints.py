@@ -26,7 +26,7 @@ def refuse_repeated(rows: BaseInlineFormSet) -> None:
     kept = [form for form in rows.forms if form.is_valid() and not form.cleaned_data.get(DELETION_FIELD_NAME)]
     unchanged = [form.instance for form in kept if form.instance.pk and not form.has_changed()]
     unchanged += [row for row in rows.get_queryset() if row.pk not in shown]
-    for rule in rows.model._meta.constraints:
+    for rule in rows.fk.model._meta.constraints:
         if not isinstance(rule, UniqueConstraint) or rows.fk.name not in rule.fields:
             continue
         names = [name for name in rule.fields if name != rows.fk.name]

@@ -29,8 +29,9 @@ def missing_access(seat: Seat, viewer: Any) -> MissingAccess | None:
     url = ""
     if holder is None:
         if viewer.has_perm("accounts.add_user"):
-            initial = {"full_name": seat.person, "groups": Group.objects.filter(name=role).values_list("pk", flat=True)}
-            url = f"{reverse('admin:accounts_user_add')}?{urlencode(initial, doseq=True)}"
+            groups = Group.objects.filter(name=role).values_list("pk", flat=True)
+            initial = [("full_name", seat.person), *(("groups", str(key)) for key in groups)]
+            url = f"{reverse('admin:accounts_user_add')}?{urlencode(initial)}"
     elif holder.is_active and holder.is_staff and (not is_supervisor or holder.groups.filter(name=role).exists()):
         return None
     elif viewer.has_perm("accounts.change_user"):

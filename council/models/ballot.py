@@ -21,7 +21,7 @@ from persian.jalali import format_day, today
 from post.models import Message
 
 
-class MailRuleQuerySet(models.QuerySet):
+class MailRuleQuerySet(models.QuerySet["MailRule"]):
     def in_force(self, day: dt.date) -> MailRule | None:
         """The rule that holds on ``day``: the newest that began by then; None before the first. One query."""
         return self.filter(periods.in_force(day, end=None)).order_by("-valid_from").first()

@@ -1,6 +1,7 @@
 """Outcomes of requests that an earlier release may have recorded wrongly, for staff to review."""
 
 from collections.abc import Iterator
+from typing import cast
 
 from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.db.models.functions import TruncDate
@@ -48,7 +49,7 @@ def won_by_former_members() -> Iterator[Finding]:
 def differing_cases() -> Iterator[Finding]:
     needs = Need.objects.filter(case__isnull=False).exclude(case__state=ProcurementCase.State.REJECTED)
     for need in needs.select_related("case"):
-        case = need.case
+        case = cast("ProcurementCase", need.case)
         amounts_differ = need.amount is not None and need.amount != case.amount
         if amounts_differ or need.decided_on != case.decided_on or contradicts(need, case.winner):
             yield finding_about(need, _("“%(request)s” and its case have a different outcome, amount or date."))

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable
 from itertools import starmap
 from typing import Any
 
+from django.conf import settings
 from django.db.models import Q
 from django.utils import translation
 from django.utils.formats import time_format
@@ -156,7 +157,7 @@ class Writer:
 
     def letter_to(self, firm: Firm, reader: Recipient) -> Message:
         with translation.override(reader.language):
-            language = translation.get_language()
+            language = translation.get_language() or settings.LANGUAGE_CODE
             if language not in self.words:
                 self.words[language] = self.common_words()
                 self.calendars[language] = calendar_file(self.notice) if self.notice.held_on else None

@@ -51,7 +51,7 @@ def load(data: Any, *, context: Any) -> None:
         context,
         firms={firm.slug: firm for firm in Firm.objects.filter(is_sample=True)},
         capabilities={row.key: row for row in Capability.objects.all()},
-        learners={learner.email: learner for learner in Learner.objects.filter(is_sample=True)},
+        learners={learner.email: learner for learner in Learner.objects.filter(is_sample=True) if learner.email},
         number=Vacancy.objects.aggregate(last=Max("number"))["last"] or 0,
     )
     for place, row in rows:

@@ -1,6 +1,7 @@
 """A member's visits, calls, gatherings, courses, bids and joint actions, as entries of its timeline in the admin."""
 
-from typing import Any
+import datetime as dt
+from typing import Any, cast
 
 from django.db.models import Count
 from django.urls import reverse
@@ -102,7 +103,7 @@ def courses(firm: Firm) -> list[Entry]:
     return [
         Entry(
             COURSES,
-            course.ends_on,
+            cast(dt.date, course.ends_on),  # a closed course has one
             str(course),
             details(_("Course"), attended(course.people), plan=course.plan),
             reverse("admin:trainings_course_change", args=[course.pk]),

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from django.conf import settings
 from django.db.models import Func, Value
 from django.db.models.functions import Lower, Replace
 from django.utils.translation import get_language
@@ -58,7 +59,7 @@ def find_namesakes(course: Course, names: Iterable[str]) -> dict[str, list[Names
 
 def new_learner(full_name: str) -> Learner:
     """Unsaved. Raises ValidationError."""
-    learner = Learner(full_name=full_name, language=get_language())
+    learner = Learner(full_name=full_name, language=get_language() or settings.LANGUAGE_CODE)
     learner.clean_fields()
     return learner
 

@@ -188,7 +188,7 @@ def all_open() -> Desk:
 
 def firm_parts(firms: list[Firm], user: User) -> list[Part]:
     """For each active firm the places that are reserved for its people, and open courses. Two queries."""
-    active = {firm.pk: firm for firm in firms if firm.state == Firm.State.ACTIVE}
+    active: dict[int | None, Firm] = {firm.pk: firm for firm in firms if firm.state == Firm.State.ACTIVE}
     offered = Enrolment.objects.filter(
         firm__in=active, state=State.OFFERED, offered_until__gt=timezone.now(), course__state=Course.State.OPEN
     )

@@ -144,5 +144,5 @@ def correct_names(names: dict[str, str]) -> None:
     """Rename learners whom only undone imports enrolled. ``names``: the new file's, by email or mobile number."""
     known = Learner.objects.filter(Q(email__in=names) | Q(mobile__in=names)).in_bulk()
     for learner in (known[pk] for pk in sorted(renamable(list(known)))):
-        learner.full_name = names.get(learner.email or "") or names[learner.mobile]
+        learner.full_name = names.get(learner.email or "") or names[learner.mobile or ""]
         learner.save()

@@ -291,13 +291,13 @@ class CouncilHistory:
                 yield self.proposal_event(proposal, decision, at, None)
         now_on = {proposal.pk: key for key, proposal in self.proposals.items()}
         for record in self.records:
-            decision = self.decisions.get(now_on.get(record.id, record.decision_id))
+            current = self.decisions.get(now_on.get(record.id, record.decision_id))
             at = (
-                min(record.history_date, decision.recorded_at)
-                if decision and decision.recorded_at
+                min(record.history_date, current.recorded_at)
+                if current and current.recorded_at
                 else record.history_date
             )
-            event = self.proposal_event(record, decision, at, record.history_user)
+            event = self.proposal_event(record, current, at, record.history_user)
             if record.history_type == "-":
                 if record.act == Act.AMEND and self.user.has_perm("actionplans.propose_plan"):
                     event.note = _("Edit and propose again")

@@ -64,7 +64,8 @@ class Guest:
         """A sample seat without an account is written to in the language in which the demo is being tried."""
         if self.account:
             return str(self.account.language)
-        return get_language() if any(seat.is_sample for seat in self.seats) else "fa"
+        is_sample = any(seat.is_sample for seat in self.seats)
+        return (get_language() or "fa") if is_sample else "fa"
 
 
 def guests_of(meeting: Meeting) -> list[Guest]:

@@ -66,8 +66,9 @@ def _counts(first: int, last: int) -> list[PurchaseCounts]:
     local = Q(winner=ProcurementCase.Winner.LOCAL)
     years = (
         ProcurementCase.objects.filter(outside | local, state=ProcurementCase.State.COUNTED)
-        .values(year=F("quarter") / 10)
+        .annotate(year=F("quarter") / 10)
         .filter(year__range=(first, last))
+        .values("year")
         .annotate(
             outside=Count("pk", filter=outside),
             local=Count("pk", filter=local),
