@@ -1,4 +1,4 @@
-"""What a hosting platform gives: a read-only copy of the ZIP, an unprivileged user, a disk and a TLS proxy."""
+"""What a hosting platform gives: a read-only copy of the ZIP, a user, a disk and a TLS proxy."""
 
 import asyncio
 import os
@@ -86,6 +86,14 @@ class Platform:
             own.mkdir()
             if self.user:
                 os.chown(own, NOBODY, NOBODY)
+
+    def use_root(self):
+        """As a platform that starts the image as it is, and mounts the disk for root only. Others cannot test that."""
+        if self.user:
+            self.user = {}
+            os.chown(self.disk, 0, 0)
+            self.disk.chmod(0o700)
+            self.temporary.chmod(0o1777)
 
     def deploy(self, archive):
         self.remove_code()
