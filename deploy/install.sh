@@ -1,5 +1,6 @@
 #!/bin/sh
 # Install a requirements file into .venv, checking hashes: with uv if available, otherwise with pip.
+# uv ignores pip's settings, so pip also installs if those name a mirror or a folder of wheels.
 # usage: deploy/install.sh requirements.txt
 set -eu
 cd "$(dirname "$0")/.."
@@ -10,6 +11,7 @@ supported='import sys, sysconfig
 sys.exit(sys.version_info[:2] != (3, 15) or sys.implementation.name != "cpython"
     or bool(sysconfig.get_config_var("Py_GIL_DISABLED")))'
 unfinished=.venv/.unfinished
+manual=docs/operations/installation.md
 
 case $(uname -sm 2>/dev/null) in
     MINGW* | MSYS* | CYGWIN*)
@@ -42,8 +44,29 @@ done
 no_python() {
     found=$(python3 --version 2>/dev/null || echo "no python3")
     echo "The portal needs the standard build of Python 3.15, but this machine has $found." >&2
-    echo "Install it, or uv, which downloads it." >&2
+    echo "Let uv download it, or bring it as one file: see \"Installing Python\" in $manual." >&2
     exit 1
+}
+
+no_venv() {
+    echo "$1 cannot create a virtual environment with pip." >&2
+    echo "Add its venv module if your system offers one, or see \"Installing Python\" in $manual." >&2
+    exit 1
+}
+
+no_packages() {
+    echo "The installation failed. If packages cannot be fetched, see \"Installing without PyPI\" in $manual." >&2
+    exit 1
+}
+
+has_pip() { .venv/bin/python -m pip --version >/dev/null 2>&1; }
+
+# An environment of uv has no pip to ask.
+has_pip_source() {
+    [ -z "${PIP_INDEX_URL:-}${PIP_NO_INDEX:-}" ] || return 0
+    [ "${PIP_CONFIG_FILE:-}" != /dev/null ] || return 1
+    grep -qsE '^(index[-_]url|no[-_]index) *[=:]' "${PIP_CONFIG_FILE:-/dev/null}" /etc/pip.conf /etc/xdg/pip/pip.conf \
+        "${XDG_CONFIG_HOME:-${HOME:-}/.config}/pip/pip.conf" "${HOME:-}/.pip/pip.conf" 2>/dev/null
 }
 
 if command -v uv >/dev/null 2>&1; then
@@ -51,17 +74,18 @@ if command -v uv >/dev/null 2>&1; then
         uv venv --quiet --clear --python "${python:-3.15}" .venv || { [ -n "$python" ] || no_python; exit 1; }
         : >$unfinished
     fi
-    echo "Installing $requirements into .venv with uv ..."
-    uv pip install --quiet --python .venv/bin/python --require-hashes -r "$requirements"
-    exec rm -f $unfinished
-fi
-if ! is_usable || ! .venv/bin/python -m pip --version >/dev/null 2>&1; then
+    if ! has_pip_source; then
+        echo "Installing $requirements into .venv with uv ..."
+        uv pip install --quiet --python .venv/bin/python --require-hashes -r "$requirements" || no_packages
+        exec rm -f $unfinished
+    fi
+    has_pip || .venv/bin/python -m ensurepip >/dev/null 2>&1 || no_venv "${python:-Python}"
+elif ! is_usable || ! has_pip; then
     [ -n "$python" ] || no_python
     if ! { "$python" -m venv --clear --without-pip .venv && : >$unfinished && "$python" -m venv .venv; } >/dev/null 2>&1; then
-        echo "$python cannot create a virtual environment. Install its venv module (on Debian: apt-get install python3.15-venv)." >&2
-        exit 1
+        no_venv "$python"
     fi
 fi
 echo "Installing $requirements into .venv with pip ..."
-.venv/bin/python -m pip install --quiet --disable-pip-version-check --no-input --require-hashes -r "$requirements"
+.venv/bin/python -m pip install --quiet --disable-pip-version-check --no-input --require-hashes -r "$requirements" || no_packages
 rm -f $unfinished

@@ -1,12 +1,15 @@
 """A production server with real PostgreSQL, nginx, certbot and Pebble. ``systemctl`` and ``docker`` are stubs."""
 
+import shutil
 import time
 
 import pytest
 from django.urls import reverse
+from uv import find_uv_bin
 
 from tests.support.server import missing_requirement, running_server
 from tests.support.tls import HOST, issue, write_pair
+from tests.support.wheels import FOLDER_SETTINGS, INSTALLER, write_wheel
 
 pytestmark = [pytest.mark.release, pytest.mark.long, pytest.mark.sqlite]  # once: the server has its own database
 
@@ -86,6 +89,22 @@ def test_nightly_makes_a_backup(machine):
     before = set(backups.glob("*.tar"))
     machine.run("systemctl start cluster-portal-backup")
     assert len(set(backups.glob("*.tar")) - before) == 1
+
+
+def test_machines_pip_settings_apply_with_uv(machine):
+    """As ``setup.sh`` calls the installer, but in another folder and with one library."""
+    machine.run("install -D --target-directory=/srv/other/deploy /srv/portal/deploy/install.sh")
+    machine.path("/srv/other/requirements.txt").write_text(write_wheel(machine.path("/srv/wheels")))
+    machine.path("/etc/pip.conf").write_text(FOLDER_SETTINGS)
+    shutil.copy(find_uv_bin(), machine.path("/srv/other/uv"))
+    machine.run("chmod -R a+rX /srv/wheels /etc/pip.conf && chown -R portal: /srv/other")
+
+    machine.run("""
+        cd /srv/other
+        PATH=$PWD:/srv/portal/.venv/bin:$PATH runuser -u portal -- deploy/install.sh requirements.txt
+    """)
+
+    assert machine.run(f"cat /srv/other/{INSTALLER}") == "pip\n"
 
 
 def test_systemd_accepts_the_units(machine):
