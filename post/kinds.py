@@ -4,14 +4,23 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from django.utils.module_loading import autodiscover_modules
 
 from core import modules
 
-if TYPE_CHECKING:
-    from post.models import Message
+type Check = Callable[[Any], bool]  # takes a ``Message``, whose module imports this one
+
+
+class Queued(Protocol):
+    """The fields of a message by which its checks are found."""
+
+    @property
+    def kind_name(self) -> str: ...
+
+    @property
+    def key(self) -> str: ...
 
 
 @dataclass(frozen=True)
@@ -21,16 +30,14 @@ class Kind:
     name: str
     label: Any
     staff_readable: bool = False
-    check: Callable[[Message], bool] | None = None
+    check: Check | None = None
 
 
 _kinds: dict[str, Kind] = {}
-_legacy_checks: dict[str, Callable[[Message], bool]] = {}
+_legacy_checks: dict[str, Check] = {}
 
 
-def register(
-    name: str, label: Any, *, staff_readable: bool = False, check: Callable[[Message], bool] | None = None
-) -> Kind:
+def register(name: str, label: Any, *, staff_readable: bool = False, check: Check | None = None) -> Kind:
     """Declare a kind. ``name`` is stored with each message, so it never changes: ``notices.invitation``.
 
     ``staff_readable``: staff see recipient, subject, text and key in the outbox; otherwise the delivery state only.
@@ -42,12 +49,12 @@ def register(
     return _kinds[name]
 
 
-def register_legacy(pattern: str, check: Callable[[Message], bool]) -> None:
+def register_legacy(pattern: str, check: Check) -> None:
     """A check for messages that release 0.2.0 queued without a kind, and whose key begins with this pattern."""
     _legacy_checks[pattern] = check
 
 
-def still_applies(message: Message) -> bool:
+def still_applies(message: Queued) -> bool:
     if not modules.allows("message_kinds", message.kind_name):
         return False
     if kind := find(message.kind_name):

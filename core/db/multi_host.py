@@ -8,7 +8,7 @@ from typing import Any
 import psycopg
 from django.db import connection
 
-from core.db.failover import IS_WAITED_FOR_IN_VAIN
+from core.db.replication import IS_WAITED_FOR_IN_VAIN
 
 logger = logging.getLogger(__name__)
 LOOK_AGAIN = 2  # seconds

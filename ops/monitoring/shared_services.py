@@ -5,7 +5,8 @@ from django.db import connection
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from core.db.failover import FOLLOWERS, has_several
+from core.db.failover import has_several
+from core.db.replication import FOLLOWERS
 from ops.monitoring.readings import LOOKS, TWICE, Reading, moment_of
 
 LOOSEN = (
