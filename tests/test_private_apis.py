@@ -47,6 +47,12 @@ def test_allauth_still_puts_the_login_stage_on_the_request():
     assert "request._login_stage = " in inspect.getsource(decorators)
 
 
+def test_one_module_compiles_queries():
+    callers = [path.name for path in rooms_files() if b"sql_with_params" in path.read_bytes()]
+
+    assert callers == ["subqueries.py"]
+
+
 def test_no_other_private_attribute_is_used():
     used = {
         node.attr

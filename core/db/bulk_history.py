@@ -8,6 +8,8 @@ from django.db import connection, models
 from django.db.models import Value
 from django.utils import timezone
 
+from core.db.subqueries import compile_query
+
 
 def begin_histories(rows: Sequence[models.Model], *, by: AbstractBaseUser | None) -> None:
     """Write the history of new rows of one model in batches, as ``bulk_create_with_history`` would."""
@@ -25,7 +27,7 @@ def begin_histories(rows: Sequence[models.Model], *, by: AbstractBaseUser | None
     values = {f"its_{name}": Value(value, history._meta.get_field(name)) for name, value in said.items()}
     copied = model.objects.filter(pk__in=[row.pk for row in rows]).annotate(**values).values_list(*names, *values)
     columns = [history._meta.get_field(name).column for name in [*names, *said]]
-    select, params = copied.query.sql_with_params()
+    select, params = compile_query(copied)
     quote = connection.ops.quote_name
     with connection.cursor() as cursor:
         into = f"{quote(history._meta.db_table)} ({', '.join(map(quote, columns))})"

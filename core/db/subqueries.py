@@ -1,4 +1,4 @@
-"""Subqueries: inside one another, and compiled once a day."""
+"""Subqueries: as SQL, inside one another, and compiled once a day."""
 
 from collections.abc import Callable
 from functools import lru_cache, wraps
@@ -12,6 +12,11 @@ from persian.jalali import today
 COMPILED: list[Callable[..., QuerySet[Any]]] = []  # for the test of what they may depend on
 
 
+def compile_query(rows: QuerySet[Any, Any]) -> tuple[str, tuple[Any, ...]]:
+    """The queryset's SQL and parameters. Django does not document this method, so only this function calls it."""
+    return rows.query.sql_with_params()
+
+
 def compiled_daily(build: Callable[..., QuerySet[Any]]) -> Callable[..., QuerySet[Any]]:
     """The rows of ``build(*args)``, without its annotations and order. Keeps the statement, never a row.
 
@@ -22,7 +27,7 @@ def compiled_daily(build: Callable[..., QuerySet[Any]]) -> Callable[..., QuerySe
     @lru_cache(maxsize=16)
     def compiled(_day: Any, *args: Any) -> tuple[Any, RawSQL]:
         rows = build(*args).order_by().values("pk")
-        return rows.model, RawSQL(*rows.query.sql_with_params())  # noqa: S611  (the ORM wrote it)
+        return rows.model, RawSQL(*compile_query(rows))  # noqa: S611  (the ORM wrote it)
 
     @wraps(build)
     def rows(*args: Any) -> QuerySet[Any]:

@@ -9,7 +9,7 @@ from django.urls import get_resolver
 from actionplans.models import IndicatorReading, ProgressEntry
 from cluster_portal.dashboard.start_facts import compiled_facts
 from core.db import subqueries
-from core.db.subqueries import compiled_daily
+from core.db.subqueries import compile_query, compiled_daily
 from council.models import Section
 from persian.jalali import today
 
@@ -26,7 +26,7 @@ def statements(hour):
     with at(hour):
         built = [build(*args) for build in subqueries.COMPILED for args in ARGUMENTS.get(build.__name__, [()])]
         facts = [(fact.sql, fact.params) for fact in compiled_facts.__wrapped__(DAY).values()]
-        return [rows.query.sql_with_params() for rows in built] + facts
+        return [compile_query(rows) for rows in built] + facts
 
 
 def test_no_hour_and_no_row():
