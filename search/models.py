@@ -64,16 +64,12 @@ class SearchEntry(models.Model):
     """One public page as a search compares it: keys only, made by ``indexing``.
 
     It is never shown. Whether the row behind it is public, and its words, are read anew at every search. ``names`` are
-    its titles, its number and other words for it, each between two bars; every word stands between spaces. ``code`` and
-    the keys of its titles are unused; release 0.13.0 still writes them while an upgrade runs.
+    its titles, its number and other words for it, each between two bars; every word stands between spaces.
     """
 
     kind = models.CharField(max_length=11, choices=Kind.choices)
     row = models.PositiveBigIntegerField()
     names = models.TextField()
-    code = models.CharField(blank=True)
-    title_key = models.TextField()
-    title_en_key = models.TextField(blank=True)
     search_text = models.TextField()
     day = models.DateField(null=True)
     digest = models.CharField(max_length=64)
