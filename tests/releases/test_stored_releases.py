@@ -44,6 +44,7 @@ COMMITS = [
     "9b8d6ee2",
     "7cdbb238",
     "f038e5bd",
+    "a1de9422",
 ]
 WITHOUT_SAMPLE = {"e7e6b684", "c4d5b7cb", "f038e5bd"}  # they added no table or column, and changed no row
 if connection.vendor == "postgresql":
@@ -82,9 +83,11 @@ HANDED_OVER_SHA256 = {
 }
 # An office with a supervisor: three reports for one activity and day, amended budgets and reversed payments.
 SUPERVISED_OFFICE = "f038e5bd", "used"
+# A default office with imported plans and members, and three rounds of its leads' sheets.
+IMPORTING_OFFICE = "a1de9422", "used"
 WITHOUT_DIRECTORY = {HANDED_OVER_OFFICE, SUPERVISED_OFFICE}  # no firm is listed, so they had no counts
 # The offices without a certificate, which would name the host that they were served under.
-HOSTS = {SMALL_OFFICE: "localhost", SUPERVISED_OFFICE: "127.0.0.1"}
+HOSTS = {SMALL_OFFICE: "localhost", SUPERVISED_OFFICE: "127.0.0.1", IMPORTING_OFFICE: "localhost"}
 STORED = {"sqlite": "used", "postgresql": "sample"}
 WITHOUT_TREASURER = {"5741afa", "2b71e74e"}
 FAILS_AT = {
@@ -93,7 +96,8 @@ FAILS_AT = {
     "3ce93a35": "dues.0004_stored_fees_and_refunds",
     "49bef1ac": "actionplans.0028_withdrawals",
     "2cf82383": "actionplans.0028_withdrawals",
-}  # in the first attempt; for each release whose upgrade shows the maintenance page, in the order of COMMITS
+    "a1de9422": "search.0009_drop_unused_columns",
+}  # in the first attempt; for releases whose upgrade shows the maintenance page, in the order of COMMITS
 # What an upgrade writes: the list of migrations, the names of models and permissions, what the search compares.
 OF_UPGRADING = {
     "django_migrations", "django_content_type", "auth_permission", "auth_group_permissions", "search_searchentry",
@@ -215,6 +219,7 @@ def test_it_opens_whole(release):
         LATE_OFFICE: check_late_office,
         HANDED_OVER_OFFICE: check_handed_over_office,
         SUPERVISED_OFFICE: check_supervised_office,
+        IMPORTING_OFFICE: check_importing_office,
     }
     offices.get((release.commit, STORED[connection.vendor]), check_sample)(visitor)
 
@@ -343,6 +348,17 @@ def check_supervised_office(visitor):
         (58, "returned", None),
         (58, None, None),
     ]
+
+
+def check_importing_office(visitor):
+    assert len(visitor.met) > 60
+    check_desks(User.objects.get(email="clerk@example.org"), DESKS["admin"])
+    plans = [f"/progress/1405/plans/{number}/" for number in range(1, 4)]
+    assert {plan: Client().get(plan).status_code for plan in plans} == dict.fromkeys(plans, 200)
+    reports = ProgressEntry.objects.filter(activity=5).order_by("pk")
+    assert list(reports.values_list("percent", flat=True)) == [30, 45, 50, 45]
+    assert Firm.objects.filter(state="active").count() == 56
+    assert "/progress/1405/plans/3/" in Client().get("/search/", {"q": "پشم"}).text
 
 
 def check_files(address, digests):
