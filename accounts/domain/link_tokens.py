@@ -77,11 +77,9 @@ def readdress(text: str, old: str, new: str) -> str:
     return TOKEN.sub(replace, text)
 
 
-def read_legacy(token: str, salt: str, *, max_age: dt.timedelta | None = None, is_json: bool = False) -> Any:
+def read_legacy(token: str, salt: str, *, max_age: dt.timedelta | None = None) -> Any:
     """The value in a token of release 0.2.0; None if it is forged or older than ``max_age``."""
     try:
-        if is_json:
-            return signing.loads(token, salt=salt, max_age=max_age)
         if max_age:
             return signing.TimestampSigner(salt=salt, sep=".").unsign(token, max_age=max_age)
         return signing.Signer(salt=salt, sep=".").unsign(token)

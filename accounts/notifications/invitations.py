@@ -14,7 +14,7 @@ from django.urls import reverse
 from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
-from accounts.domain.links import Claim, LinkRefusedError, PersonalLink, read_legacy
+from accounts.domain.links import LinkRefusedError, PersonalLink
 from accounts.domain.verified_addresses import is_reachable, message_address, proved_addresses
 from accounts.models import User
 from accounts.notifications.message_kinds import APPOINTMENT, INVITATION
@@ -25,12 +25,6 @@ from post.outcome import can_reach
 from post.services import send_letter
 
 OPEN_FOR = dt.timedelta(days=14)
-SALT = "accounts.invitation"  # of the links of release 0.2.0
-
-
-def legacy_claim(token: str) -> Claim | None:
-    found = read_legacy(token, SALT, max_age=OPEN_FOR, is_json=True)
-    return Claim(str(found[0]), user_id=found[0], address=found[1]) if found else None
 
 
 def find_user(key: str) -> User | None:
@@ -44,7 +38,6 @@ LINK = PersonalLink(
     lifetime=OPEN_FOR,
     find=find_user,
     holders=lambda user: [] if proved_addresses(user) else [user],
-    legacy=legacy_claim,
 )
 
 

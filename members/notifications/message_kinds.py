@@ -73,10 +73,6 @@ def draft_is_unsent(message: Message) -> bool:
     return RegistrationDraft.objects.filter(pk=message.about_id, contact=message.to, sent_at=None).exists()
 
 
-def legacy_invitation_is_open(message: Message) -> bool:
-    return bool(RepresentativeInvitation.objects.open().filter(pk=message.key.partition("/")[2]).exists())
-
-
 def is_still_removed(message: Message) -> bool:
     return not goes_to_the_firm(message)
 
@@ -98,4 +94,4 @@ REGISTRATION = kinds.register("members.registration", _("Registration link and c
 RECEIPT = kinds.register("members.receipt", _("Membership application received"), check=goes_to_the_firm)
 
 kinds.register_legacy(r"firm-(review|joining|confirmation)/|return/|enquiry/[^/]+/\d", is_still_with_firm)
-kinds.register_legacy(r"firm-invitation/\d+$", legacy_invitation_is_open)
+kinds.register_legacy(r"firm-invitation/\d+$", lambda _message: False)  # their links no longer open

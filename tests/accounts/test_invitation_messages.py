@@ -25,12 +25,13 @@ def invited():
     return build.user(email="invited@example.org", is_proved=False)
 
 
-def test_a_link_of_the_previous_release_opens_the_account(client, invited):
+def test_link_of_0_2_0_is_refused(client, invited):
     token = signing.dumps([invited.pk, invited.email], salt="accounts.invitation")
 
-    client.post(reverse("accounts:invitation", args=[token]))
+    response = client.post(reverse("accounts:invitation", args=[token]))
 
-    assert client.session["_auth_user_id"] == str(invited.pk)
+    assert response.status_code == 410
+    assert "_auth_user_id" not in client.session
 
 
 @pytest.mark.parametrize("change", [{"is_active": None}, {"email": "other@example.org"}])
@@ -87,14 +88,6 @@ def test_reopening_an_account_does_not_revive_its_invitation(client, invited, ad
 
     assert client.post(url).status_code == 410
     assert "_auth_user_id" not in client.session
-
-
-def test_reopening_an_account_does_not_revive_a_legacy_link(client, invited, administrator):
-    token = signing.dumps([invited.pk, invited.email], salt="accounts.invitation")
-
-    close_and_reopen(administrator, invited)
-
-    assert client.post(reverse("accounts:invitation", args=[token])).status_code == 410
 
 
 def test_a_new_invitation_opens_a_reopened_account(client, invited, administrator):

@@ -114,18 +114,21 @@ def test_a_removal_stops_invitations_links_and_queued_messages(client, firm, own
     assert client.post(reverse("members:confirm", args=[confirmation_token(firm, leaver.user)])).status_code == 403
 
 
-def test_links_of_the_previous_release_open_until_their_holder_leaves(client, firm, owner, leaver):
-    invitation = people.invite_representative(firm=firm, contact="new@example.org", by=leaver.user)
+def test_old_confirmation_ends_with_its_holder(client, firm, owner, leaver):
     value = f"{firm.pk}-{firm.confirmed_until.toordinal()}-{leaver.user_id}"
-    links = [
-        reverse("members:confirm", args=[signing.TimestampSigner(salt="members.confirmation", sep=".").sign(value)]),
-        reverse("members:desk_join", args=[signing.dumps(invitation.pk, salt="members.representative")]),
-    ]
-    assert [client.get(link).status_code for link in links] == [200, 200]
+    link = reverse("members:confirm", args=[signing.TimestampSigner(salt="members.confirmation", sep=".").sign(value)])
+    assert client.get(link).status_code == 200
 
     people.stop_representing(firm=firm, user=leaver.user)
 
-    assert [client.get(link).status_code for link in links] == [403, 410]
+    assert client.get(link).status_code == 403
+
+
+def test_invitation_of_0_2_0_is_refused(client, firm, owner):
+    invitation = people.invite_representative(firm=firm, contact="new@example.org", by=owner.user)
+    token = signing.dumps(invitation.pk, salt="members.representative")
+
+    assert client.get(reverse("members:desk_join", args=[token])).status_code == 404
 
 
 def test_the_tracking_code_shows_a_former_colleague_only_the_state(client, firm, owner, leaver, staff):
@@ -300,12 +303,9 @@ def test_messages_of_the_last_release_reach_a_restored_colleague_but_no_closed_a
     assert [subjects_sent(mailoutbox, row.user) for row in (owner, leaver)] == [set(), {"need/1/2"}]
 
 
-def test_an_invitation_that_the_last_release_queued_stops_with_its_sender(firm, owner, leaver, mailoutbox):
-    for row, to in ((owner, "wanted@example.org"), (leaver, "friend@example.org")):
-        until = timezone.now() + dt.timedelta(days=1)
-        invitation = firm.invitations.create(contact=to, invited_by=row.user, expires_at=until)
-        send_later(channel="mail", to=to, subject="-", body="-", key=f"firm-invitation/{invitation.pk}")
+def test_queued_invitation_of_0_2_0_is_dropped(firm, owner, mailoutbox):
+    until = timezone.now() + dt.timedelta(days=1)
+    invitation = firm.invitations.create(contact="new@example.org", invited_by=owner.user, expires_at=until)
+    send_later(channel="mail", to=invitation.contact, subject="-", body="-", key=f"firm-invitation/{invitation.pk}")
 
-    remove(leaver, owner.user)
-
-    assert delivered(mailoutbox) == ["mina@example.org", "reza@example.org", "wanted@example.org"]
+    assert delivered(mailoutbox) == []

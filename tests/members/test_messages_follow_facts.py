@@ -3,7 +3,6 @@
 import datetime as dt
 
 import pytest
-from django.core import signing
 from django.urls import reverse
 
 from accounts.registries.personal_data import pseudonymise_user
@@ -140,7 +139,6 @@ def test_a_change_of_email_reaches_the_firms_rows_and_voids_the_old_links(client
     links = [
         reverse("members:confirm", args=[confirmation_token(firm, person)]),
         reverse("members:desk_join", args=[people.token_of(invitation)]),
-        reverse("members:desk_join", args=[signing.dumps(invitation.pk, salt=people.SALT)]),
     ]
     sign_in(client, person)
 
@@ -149,9 +147,9 @@ def test_a_change_of_email_reaches_the_firms_rows_and_voids_the_old_links(client
     for row in (firm, enquiry, invitation, draft):
         row.refresh_from_db()
     assert {firm.contact_email, enquiry.contact, invitation.contact, draft.contact} == {"new@example.org"}
-    assert [client.get(link).status_code for link in links] == [200] * 3
+    assert [client.get(link).status_code for link in links] == [200] * 2
     client.logout()
-    assert [client.get(link).status_code for link in links] == [403] * 3
+    assert [client.get(link).status_code for link in links] == [403] * 2
 
 
 def test_a_change_of_mobile_number_reaches_the_contact_line(client):
