@@ -1,4 +1,4 @@
-"""``deploy/platform/main.py`` up to its call of the portal, which a stub replaces: the Python, the user and the disk."""
+"""``deploy/platform/main.py`` with a stub for the portal: the Python, the user and the disk."""
 
 import ast
 import os
