@@ -9,6 +9,7 @@ import pytest
 from django.conf import settings
 from django.db import connection
 
+from actionplans.models import ProgressEntry
 from core.db.sqlite3.base import DatabaseWrapper
 
 pytestmark = [pytest.mark.sqlite, pytest.mark.django_db]
@@ -31,6 +32,14 @@ def test_a_connection_is_unusable_once_its_file_is_replaced(tmp_path):
     opened.close()
 
     assert (before, after) == (True, False)
+
+
+def test_query_uses_a_stored_partial_index():
+    with connection.cursor() as cursor:
+        cursor.execute("DROP INDEX progressentry_unseen")
+        cursor.execute("CREATE INDEX as_stored ON actionplans_progressentry (activity_id) WHERE NOT is_seen")
+
+    assert "as_stored" in ProgressEntry.objects.filter(is_seen=False).order_by().values("activity").explain()
 
 
 def run_checks_on(url):

@@ -1,4 +1,4 @@
-"""SQLite backend for persistent connections: reconnects when the database file is replaced, as a restore does."""
+"""SQLite backend: reconnects when the database file is replaced, as a restore does, and states two features."""
 
 from pathlib import Path
 from typing import Any
@@ -12,6 +12,8 @@ class DatabaseFeatures(features.DatabaseFeatures):
     # Django would ask the database in the system checks of every command. That creates a lost file, and stops
     # `restore` on a damaged one.
     supports_json_field = True
+    # Stored databases have partial indexes on `NOT is_seen`. Django would ask for `is_seen = 0`, which cannot use them.
+    has_native_boolean_field = True
 
 
 class DatabaseWrapper(TrackedDatabase, base.DatabaseWrapper):
