@@ -38,8 +38,8 @@ def test_every_source_indexes_english_titles(client, case):
             untitled.discard(kind)
             with case(kind=kind, field=name):
                 if kind != Kind.PAGE:  # the portal names its own pages
-                    model.objects.filter(pk=source().first().pk).update(**{name: WORD})
-                assert kind in kinds_found(client, getattr(source().first(), name))
+                    model.objects.filter(pk=source().order_by("pk").first().pk).update(**{name: WORD})
+                assert kind in kinds_found(client, getattr(source().order_by("pk").first(), name))
     assert untitled == {Kind.DECISION, Kind.MEETING, Kind.IDEA}
 
 
