@@ -4377,9 +4377,6 @@ CREATE TABLE search_searchentry (
     id bigint NOT NULL,
     kind character varying(11) NOT NULL,
     "row" bigint NOT NULL,
-    code character varying NOT NULL,
-    title_key text NOT NULL,
-    title_en_key text NOT NULL,
     search_text text NOT NULL,
     day date,
     digest character varying(64) NOT NULL,
@@ -5175,14 +5172,15 @@ INSERT INTO django_migrations VALUES (296, 'search', '0005_jobs', '{now}');
 INSERT INTO django_migrations VALUES (297, 'search', '0006_everyday_words', '{now}');
 INSERT INTO django_migrations VALUES (298, 'search', '0007_english_labels', '{now}');
 INSERT INTO django_migrations VALUES (299, 'search', '0008_news', '{now}');
-INSERT INTO django_migrations VALUES (300, 'sessions', '0001_initial', '{now}');
-INSERT INTO django_migrations VALUES (301, 'trainings', '0024_teacher_link_and_english_topics', '{now}');
-INSERT INTO django_migrations VALUES (302, 'trainings', '0025_reversible_steps', '{now}');
-INSERT INTO django_migrations VALUES (303, 'trainings', '0026_learners_by_name', '{now}');
-INSERT INTO django_migrations VALUES (304, 'trainings', '0027_automatic_revocations', '{now}');
-INSERT INTO django_migrations VALUES (305, 'trainings', '0028_past_courses_without_attendance', '{now}');
-INSERT INTO django_migrations VALUES (306, 'trainings', '0029_session_minutes_and_non_members', '{now}');
-INSERT INTO django_migrations VALUES (307, 'usersessions', '0001_initial', '{now}');
+INSERT INTO django_migrations VALUES (300, 'search', '0009_drop_unused_columns', '{now}');
+INSERT INTO django_migrations VALUES (301, 'sessions', '0001_initial', '{now}');
+INSERT INTO django_migrations VALUES (302, 'trainings', '0024_teacher_link_and_english_topics', '{now}');
+INSERT INTO django_migrations VALUES (303, 'trainings', '0025_reversible_steps', '{now}');
+INSERT INTO django_migrations VALUES (304, 'trainings', '0026_learners_by_name', '{now}');
+INSERT INTO django_migrations VALUES (305, 'trainings', '0027_automatic_revocations', '{now}');
+INSERT INTO django_migrations VALUES (306, 'trainings', '0028_past_courses_without_attendance', '{now}');
+INSERT INTO django_migrations VALUES (307, 'trainings', '0029_session_minutes_and_non_members', '{now}');
+INSERT INTO django_migrations VALUES (308, 'usersessions', '0001_initial', '{now}');
 INSERT INTO market_casereason VALUES (1, 'surplus-cost', 'هزینه‌های مازاد سامانه یا مناقصه', 'Extra bidding and platform costs', 1, true);
 INSERT INTO market_casereason VALUES (2, 'one-maker', 'مشخصات فنی فقط با یک سازنده جور است', 'Specification fits only one manufacturer', 2, true);
 INSERT INTO market_casereason VALUES (3, 'qualification', 'رتبه یا گواهی صلاحیت خواسته‌شده', 'Contractor grade or certification required', 3, true);
@@ -5193,7 +5191,7 @@ INSERT INTO market_casereason VALUES (7, 'not-informed', 'بی‌خبری از �
 INSERT INTO market_casereason VALUES (8, 'no-capacity', 'نبود ظرفیت', 'Insufficient capacity', 8, true);
 INSERT INTO market_casereason VALUES (9, 'price', 'قیمت', 'Price', 9, true);
 SELECT pg_catalog.setval('council_sitepage_id_seq', 4, true);
-SELECT pg_catalog.setval('django_migrations_id_seq', 307, true);
+SELECT pg_catalog.setval('django_migrations_id_seq', 308, true);
 SELECT pg_catalog.setval('market_casereason_id_seq', 9, true);
 ALTER TABLE ONLY account_emailaddress
     ADD CONSTRAINT account_emailaddress_pkey PRIMARY KEY (id);
