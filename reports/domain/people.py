@@ -33,5 +33,5 @@ class People:
         key = (seat.pk, name, governance.active())
         if key not in self.labels:
             comma = pgettext("between the items of a list", ", ")
-            self.labels[key] = format_html("{}{}{}", self.words.name(*name), comma, seat.page_label(seat.role))
+            self.labels[key] = format_html("{}{}{}", self.words.name(*name), comma, seat.role_label(seat.role))
         return self.labels[key]

@@ -146,7 +146,7 @@ FIELDS = {
     "trained": _("People trained"),
     "completed": _("People who completed"),
     "certified": _("Certificates"),
-    "firms_taught": _("Firms reached"),
+    "firms_taught": _("Firms reached by courses"),
     "firms": _("Firms"),
     "firms_is_minimum": _("The number of firms is a minimum"),
     "is_minimum": _("The number of firms is a minimum"),
