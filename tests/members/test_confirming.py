@@ -88,6 +88,16 @@ def test_other_tab_outdates_the_preview(with_blanks):
     assert Firm.objects.get().city == "Yazd"
 
 
+def test_import_needs_the_previews_stamp(browser):
+    page = preview(browser, "Looms,Yazd,")
+
+    refused = browser.client.post(page.url, WRITE, follow=True)
+    imports.run_waiting()
+
+    assert CHANGED in refused.text
+    assert not Firm.objects.exists()
+
+
 def test_changed_firm_outdates_the_preview(browser):
     first = preview(browser, "Looms,Yazd,")
     after_worker(press_import(preview(browser, "Looms,Kashan,")))

@@ -38,9 +38,13 @@ def answered(client, job, **said):
     return again(job)
 
 
+def press_import(client, path):
+    client.post(path, {"act": "write", "previewed": client.get(path).context["previewed"]})
+
+
 def written(client, job):
     assert (job.state, job.problems) == (State.READY, [])
-    client.post(f"/admin/members/importjob/{job.pk}/change/", {"act": "write"})
+    press_import(client, f"/admin/members/importjob/{job.pk}/change/")
     return again(job)
 
 
@@ -68,7 +72,7 @@ def test_missing_columns_are_asked_once_and_the_answer_is_remembered(client, fac
 
     assert again(job).state == State.READY, job.problems
     assert "آوای کارون" in client.get(path).content.decode()
-    client.post(path, {"act": "write"})
+    press_import(client, path)
     again(job)
     assert list(Firm.objects.values_list("name", "city", "size")) == [("آوای کارون", "", "")]
     assert sent(xlsx(rows)).counts == {"new": 0, "changed": 0, "unchanged": 1}  # what is there needs no answer
@@ -121,7 +125,7 @@ def test_blank_cells_empty_nothing_unless_the_person_says_so(client, facilitator
     page = client.get(path).content.decode()
     assert "<del><bdi>اهواز</bdi></del>" in page
     assert "09161234567" in page
-    client.post(path, {"act": "write"})
+    press_import(client, path)
     again(job)
     assert list(Firm.objects.values_list("city", "contact_phone")) == [("دزفول", "09161234567")]
 
@@ -129,7 +133,7 @@ def test_blank_cells_empty_nothing_unless_the_person_says_so(client, facilitator
     path = f"/admin/members/importjob/{job.pk}/change/"
     client.post(path, {"act": "empty"})
     assert again(job).counts == {"new": 0, "changed": 1, "unchanged": 0}
-    client.post(path, {"act": "write"})
+    press_import(client, path)
     again(job)
     assert Firm.objects.get().contact_phone == ""
 
