@@ -60,20 +60,31 @@ class PlanIndex:
 
     def find(self, number_text: str, title_text: str, year: int | None, day: dt.date | None) -> set[ActionPlan]:
         """All that fit. Without a ``year`` a bare number fits earlier years only beside a plan of the day's year."""
+        plans = self.find_in_any_year(number_text, title_text)
+        if year or day is None:
+            return {plan for plan in plans if year in (None, plan.year.year)}
+        _number, title = named(number_text, title_text)
+        return select_begun_plans(plans, year_of(day), has_title=bool(title))
+
+    def find_in_any_year(self, number_text: str, title_text: str) -> set[ActionPlan]:
+        """Try the title as it is written, and then without a number that leads it."""
         number, title = named(number_text, title_text)
         plans = self.by_title.get(head_key(title_text), set()) if title or number_text else set()
         if number_text:  # a title may itself begin with a number
             stated, _title = named(number_text, "")
             plans = {plan for plan in plans if plan.number == stated}
-        if not plans:
-            plans = self.by_title.get(head_key(title), set()) if title else self.by_number.get(number or 0, set())
-            plans = {plan for plan in plans if number in (None, plan.number)}
-        if year or day is None:
-            return {plan for plan in plans if year in (None, plan.year.year)}
-        begun = {plan for plan in plans if plan.year.year <= year_of(day)}
-        if title:
-            return begun or plans
-        return begun if any(plan.year.year == year_of(day) for plan in begun) else set()
+        if plans:
+            return plans
+        plans = self.by_title.get(head_key(title), set()) if title else self.by_number.get(number or 0, set())
+        return {plan for plan in plans if number in (None, plan.number)}
+
+
+def select_begun_plans(plans: set[ActionPlan], year: int, *, has_title: bool) -> set[ActionPlan]:
+    """Prefer the plans of this year and earlier ones. A bare number needs a plan of this very year among them."""
+    begun = {plan for plan in plans if plan.year.year <= year}
+    if has_title:
+        return begun or plans
+    return begun if any(plan.year.year == year for plan in begun) else set()
 
 
 def reference_text(*parts: str, year: int | str | None = None) -> str:

@@ -42,20 +42,35 @@ def find_heads(rows: Iterable[Any], columns: Columns) -> tuple[int, tuple[int, i
     scores = []
     labels = []
     for row in islice(rows, SEARCHED):
-        texts = [cell for cell in row[:MAX_COLUMNS] if isinstance(cell, str) and not is_blank(cell)]
-        known = {columns.named(text) for text in texts if len(text) < 200 and not LABELLED.search(text)}
-        known -= {None, *months}
-        words = [text for text in texts if LETTER.search(text) and ":" not in text]
-        scores.append((len(known), len(texts) + sum(map(is_lost, row[:MAX_COLUMNS]))))
-        labels.append(len(words))
+        cells = row[:MAX_COLUMNS]
+        texts = [cell for cell in cells if isinstance(cell, str) and not is_blank(cell)]
+        scores.append((len(find_named_fields(texts, columns) - months), len(texts) + sum(map(is_lost, cells))))
+        labels.append(count_labels(texts))
     if not scores:
         return 0, (0, 0)
+    best = choose_heading_row(scores, labels)
+    return best, scores[best]
+
+
+def find_named_fields(texts: list[str], columns: Columns) -> set[str]:
+    names = (columns.named(text) for text in texts if len(text) < 200 and not LABELLED.search(text))
+    return {name for name in names if name is not None}
+
+
+def count_labels(texts: list[str]) -> int:
+    """Count the texts that could be headings, known or not."""
+    return sum(1 for text in texts if LETTER.search(text) and ":" not in text)
+
+
+def choose_heading_row(scores: list[tuple[int, int]], labels: list[int]) -> int:
+    """Return the row's index. ``scores``: each row's known fields and filled cells; ``labels``: of ``count_labels``."""
     best = max(range(len(scores)), key=lambda at: (scores[at][0], 0 if scores[at][0] else scores[at][1]))
     known_count, width = scores[best]
-    if not known_count or (known_count == 1 and any(count >= max(2, width) for count in labels[:best])):
-        enough = max(2, width * 2 / 3)
-        best = next((at for at in range(best) if labels[at] >= enough), best)
-    return best, scores[best]
+    is_outweighed = known_count == 1 and any(count >= max(2, width) for count in labels[:best])
+    if known_count and not is_outweighed:
+        return best
+    enough = max(2, width * 2 / 3)
+    return next((at for at in range(best) if labels[at] >= enough), best)
 
 
 def is_heading_row(row: Sequence[Any], columns: Columns) -> bool:

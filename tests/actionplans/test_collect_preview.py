@@ -72,7 +72,7 @@ def test_words_in_place_of_a_figure_can_be_edited(clerk, union):
 
 
 def test_long_file_has_all_its_boxes(clerk, union, monkeypatch):
-    monkeypatch.setattr("spreadsheets.importing.wizard.PREVIEWED", 1)
+    monkeypatch.setattr("spreadsheets.importing.step_context.PREVIEWED", 1)
     page = collect(clerk, filled(clerk, union, Survey=[40, "A"], Fair=[20, "B"]))
     assert len(boxes(page, "narrative")) == 2
 

@@ -5,6 +5,7 @@ from django.test import RequestFactory
 
 from spreadsheets.importing import wizard
 from spreadsheets.importing.answers import UNANSWERED, VALUE
+from spreadsheets.importing.step_context import build_step_context
 
 
 class Steps:
@@ -21,7 +22,7 @@ class Steps:
     @property
     def questions(self):
         """The answer that is proposed, by the name of each list box, in the page's order."""
-        shown = wizard.shown(self.checked, [], [], is_matching=False)
+        shown = build_step_context(self.checked, [], [], is_matching=False)
         if not shown["asks"]:
             return {}
         missing = [*shown["layout_questions"], *shown["row_questions"], *shown["value_questions"]]

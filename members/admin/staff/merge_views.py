@@ -1,5 +1,6 @@
 """Merging two records: staff pick the other one, read what will happen, and confirm."""
 
+from collections.abc import Iterator
 from typing import Any
 
 from django import forms
@@ -41,6 +42,7 @@ from persian.jalali import format_day
 
 MOST_FOUND = 20
 TITLE = gettext_lazy("Merge two records")
+type Difference = tuple[Any, ...]  # a label, and the value in the kept record, in the duplicate and after the merge
 
 
 class MergeForm(forms.Form):
@@ -111,22 +113,6 @@ def choose(request: HttpRequest, keep: Firm) -> HttpResponse:
 
 def preview(keep: Firm, duplicate: Firm, details: Details) -> dict[str, Any]:
     moving = rules.moving()
-    results = {name: details.values[name] for name in (*IDENTITY, *FILLED, "is_listed") if name != "wants_requests"}
-    differences = []
-    results["state"] = merged_state(keep, duplicate)
-    for name, result in results.items():
-        field = firm_field(name)
-        values = (getattr(keep, name), getattr(duplicate, name), result)
-        if values[0] != values[1]:
-            differences.append((capfirst(field.verbose_name), *(in_words(field, value) for value in values)))
-    if keep.active_since != duplicate.active_since:
-        days = (keep.active_since, duplicate.active_since, merged_joining_date(keep, duplicate))
-        differences.append((_("Member since"), *(format_day(day) if day else "—" for day in days)))
-    for name, rows in details.lists.items():
-        lists = (list(getattr(keep, name).all()), list(getattr(duplicate, name).all()), rows)
-        if lists[0] != lists[1]:
-            texts = (_(", ").join(map(str, one)) or "—" for one in lists)
-            differences.append((capfirst(firm_field(name).verbose_name), *texts))
     counts = [
         (capfirst(relation.model._meta.verbose_name_plural), relation.of(duplicate).count())
         for relation, rule in moving
@@ -134,12 +120,13 @@ def preview(keep: Firm, duplicate: Firm, details: Details) -> dict[str, Any]:
     ]
     known = keep.representatives.current().values("user")
     return {
-        "differences": differences,
+        "differences": [
+            *compare_fields(keep, duplicate, details),
+            *compare_joining_dates(keep, duplicate),
+            *compare_lists(keep, duplicate, details),
+        ],
         "is_reachable": is_reachable(keep),
-        "has_two_identifiers": any(
-            getattr(keep, name) and getattr(duplicate, name) not in (None, getattr(keep, name))
-            for name in ("national_id", "licence_number")
-        ),
+        "has_two_identifiers": has_two_identifiers(keep, duplicate),
         "withdrawn": [firm_field(name).verbose_name for name in details.withdrawn],
         "granted": [firm_field(name).verbose_name for name in details.granted],
         "consent_changes": details.consent_changes,
@@ -148,3 +135,35 @@ def preview(keep: Firm, duplicate: Firm, details: Details) -> dict[str, Any]:
         "newcomers": list(duplicate.representatives.current().exclude(user__in=known).select_related("user")),
         "gaps": gaps_between([*periods_of(keep), *periods_of(duplicate)]),
     }
+
+
+def compare_fields(keep: Firm, duplicate: Firm, details: Details) -> Iterator[Difference]:
+    results = {name: details.values[name] for name in (*IDENTITY, *FILLED, "is_listed") if name != "wants_requests"}
+    results["state"] = merged_state(keep, duplicate)
+    for name, result in results.items():
+        field = firm_field(name)
+        values = (getattr(keep, name), getattr(duplicate, name), result)
+        if values[0] != values[1]:
+            yield capfirst(field.verbose_name), *(in_words(field, value) for value in values)
+
+
+def compare_joining_dates(keep: Firm, duplicate: Firm) -> Iterator[Difference]:
+    if keep.active_since != duplicate.active_since:
+        days = (keep.active_since, duplicate.active_since, merged_joining_date(keep, duplicate))
+        yield _("Member since"), *(format_day(day) if day else "—" for day in days)
+
+
+def compare_lists(keep: Firm, duplicate: Firm, details: Details) -> Iterator[Difference]:
+    for name, rows in details.lists.items():
+        lists = (list(getattr(keep, name).all()), list(getattr(duplicate, name).all()), rows)
+        if lists[0] != lists[1]:
+            texts = (_(", ").join(map(str, one)) or "—" for one in lists)
+            yield capfirst(firm_field(name).verbose_name), *texts
+
+
+def has_two_identifiers(keep: Firm, duplicate: Firm) -> bool:
+    """Whether the records have different national IDs or licence numbers, and so may be two firms."""
+    return any(
+        getattr(keep, name) and getattr(duplicate, name) not in (None, getattr(keep, name))
+        for name in ("national_id", "licence_number")
+    )
