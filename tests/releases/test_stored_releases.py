@@ -10,9 +10,11 @@ import re
 import pytest
 from django.conf import settings
 from django.contrib.auth.models import Group
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 from django.utils.html import strip_tags
 
 from accounts.domain import roles
@@ -347,7 +349,10 @@ def check_supervised_office(visitor):
 
 def check_files(address, digests):
     for name, digest in digests.items():
-        assert hashlib.sha256(Client().get(address + name).getvalue()).hexdigest() == digest, name
+        content = Client().get(address + name).getvalue()
+        assert hashlib.sha256(content).hexdigest() == digest, name
+        checked = Client().post(reverse("editions:check"), {"file": SimpleUploadedFile(name, content)})
+        assert checked.context["check"].verdict == "genuine", name
 
 
 def check_published_report(address):

@@ -57,6 +57,7 @@ def address_of(importer):
         "dues": lambda: reverse("admin:dues_payment_import"),
         "readings": lambda: reverse("admin:actionplans_indicatorreading_import"),
         "plans": lambda: reverse("admin:actionplans_import", args=[1404]),
+        "progress": lambda: reverse("admin:actionplans_progress_import", args=[1403]),
         "firms": lambda: reverse("admin:members_importjob_add"),
         "people": lambda: reverse("admin:trainings_course_import", args=[Course.objects.get().pk]),
         "seats": lambda: reverse("admin:council_seat_import"),
