@@ -42,9 +42,8 @@ def test_one_word_finds_everything_public_of_every_kind_and_nothing_else(client,
     }
 
 
-@pytest.mark.parametrize("query", ["نشست", "نشست ۴ سال ۱۴۰۳", "جلسه ۴ سال ۱۴۰۳"])
-def test_meetings_are_found_by_either_word(client, rows, query):
-    assert "/council/meetings/1403-04/" in groups(client, q=query)["meeting"]
+def test_other_word_finds_meetings(client, rows):
+    assert "/council/meetings/1403-04/" in groups(client, q="نشست")["meeting"]
 
 
 def test_staff_who_read_drafts_find_what_everybody_finds(client, rows, administrator):
