@@ -73,7 +73,7 @@ def test_a_count_becomes_a_reading_with_its_breakdown_as_public_evidence(client,
     assert (evidence.is_public, evidence.file.name) == (True, "people-trained-1403-12-30.csv")
     text = (Path(settings.MEDIA_ROOT) / evidence.file.path).read_text(encoding="utf-8-sig")
     assert list(csv.reader(StringIO(text))) == [
-        ["دوره", "عنوان", "روز پایان", "آموزش‌دیدگان"],
+        ["دوره", "عنوان", "تاریخ پایان", "آموزش‌دیدگان"],
         ["one", "دوره یکم", "۱۴۰۳/۰۴/۲۰", "2"],
         ["two", "دوره دوم", "۱۴۰۳/۰۷/۲۰", "2"],
         ["مقدار شاخص (بدون افراد و بنگاه‌های تکراری)", "3.00"],
