@@ -42,6 +42,10 @@ def test_one_word_finds_everything_public_of_every_kind_and_nothing_else(client,
     }
 
 
+def test_other_word_finds_meetings(client, rows):
+    assert "/council/meetings/1403-04/" in groups(client, q="نشست")["meeting"]
+
+
 def test_staff_who_read_drafts_find_what_everybody_finds(client, rows, administrator):
     public = groups(client, q="کارون")
 
