@@ -44,3 +44,19 @@ def test_repeated_everyday_heading_gives_rivals(kind, heading, field):
     placement = columns.arranged(heads, columns.candidates(heads))
 
     assert list(placement.rivals.values()) == [(field, [0, 1])]
+
+
+@pytest.mark.parametrize(
+    ("kind", "heads", "field"),
+    [
+        (SEATS, ["ایمیل", "پست الکترونیک"], "email"),
+        (SEATS, ["از تاریخ", "شروع عضویت"], "valid_from"),
+        (ACTIVITIES, ["شروع", "تاریخ شروع"], "start"),
+    ],
+)
+def test_everyday_heading_outranks_no_synonym(kind, heads, field):
+    columns = Columns(kind.columns)
+
+    placement = columns.arranged(heads, columns.candidates(heads))
+
+    assert list(placement.rivals.values()) == [(field, [0, 1])]
