@@ -17,7 +17,7 @@ from django.contrib.admin.utils import flatten_fieldsets
 from django.core.exceptions import ValidationError
 from django.db.models import F
 from django.forms.formsets import DELETION_FIELD_NAME
-from django.forms.models import BaseInlineFormSet
+from django.forms.models import BaseInlineFormSet, InlineForeignKeyField
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -144,6 +144,17 @@ class VersionedFormMixin(MergingForm):
             raise RowChanged(str(self.instance))
         if print_of({field.name: field.value_from_object(held) for field in self.columns}) != self.current_version:
             raise RowChanged(str(self.instance))
+
+    def validate_constraints(self):
+        """Rows of an inline may swap their unique values, so ``refuse_repeated`` checks the rules about the parent."""
+        parent = {name for name, field in self.fields.items() if isinstance(field, InlineForeignKeyField)}
+        if not parent:
+            super().validate_constraints()
+            return
+        try:
+            self.instance.validate_constraints(exclude=self._get_validation_exclusions() | parent)
+        except ValidationError as error:
+            self.add_error(None, error)
 
     def save(self, commit=True):
         if commit and self.instance.pk and not self.errors:

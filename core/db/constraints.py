@@ -20,7 +20,7 @@ def once(fields: list[str], name: str, words: Any = None, **more: Any) -> Unique
 def refuse_repeated(rows: BaseInlineFormSet) -> None:
     """Report duplicates among the rows as they would be after saving, including any that somebody else has added.
 
-    Django skips unique constraints that include the parent's foreign key, or compares the submitted rows only.
+    Django would compare each row with the stored ones, or the submitted rows with each other only.
     """
     shown = {form.instance.pk for form in rows.initial_forms}
     kept = [form for form in rows.forms if form.is_valid() and not form.cleaned_data.get(DELETION_FIELD_NAME)]
