@@ -185,7 +185,6 @@ COMPUTED = {
         column.name for column in apps.get_model("notices.Notice")._meta.fields if column.editable
     ),
     "notices.Notice.bought": lambda: typed("notices.Notice", "bought"),
-    "search.SearchEntry.code": course_slug,
     "search.PortalPage.name": lambda: longest_of(page.name for page in known_pages()),
     "search.PortalPage.title": lambda: longest_of(page.title for page in known_pages()),
     "search.PortalPage.title_en": lambda: longest_of(page.title_en for page in known_pages()),
