@@ -56,6 +56,8 @@ SCHEMA = {
 
 
 WRITTEN_ANEW = re.compile(r"::(?:character varying|text)(?:\[\])?|[()]")  # when PostgreSQL reads its own dump
+# SQLite reads a fraction as the same number under both casts. Django 5.2 wrote the first, and 6.1 writes the second.
+FRACTION_CAST = re.compile(r"(CAST\('\d+\.\d+' AS) NUMERIC")
 
 
 class Opened(NamedTuple):
@@ -161,7 +163,8 @@ def schema():
     """``{("index", "name"): "CREATE INDEX …"}``: all that the database knows of its tables."""
     with connection.cursor() as cursor:
         cursor.execute(SCHEMA[connection.vendor])
-        return {(kind, name): WRITTEN_ANEW.sub("", definition) for kind, name, definition in cursor.fetchall()}
+        definitions = {(kind, name): FRACTION_CAST.sub(r"\1 REAL", text) for kind, name, text in cursor.fetchall()}
+    return {key: WRITTEN_ANEW.sub("", text) for key, text in definitions.items()}
 
 
 def table_sums():
