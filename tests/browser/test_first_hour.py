@@ -17,7 +17,7 @@ INSTITUTIONS = {
 }
 SEATS = [
     ("Sara Karimi", "chair", "Industrial Parks Company"),
-    ("Reza Ahmadi", "secretary (cluster development agent)", None),
+    ("Reza Ahmadi", "secretary (facilitator)", None),
     ("Mina Amini", "support institution", "Governorate of Fars"),
     ("Ali Rezaei", "support institution", "Shiraz University"),
     ("Leila Moradi", "cluster stakeholder", None),

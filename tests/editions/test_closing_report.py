@@ -17,7 +17,7 @@ from editions.documents.outputs.report import parts
 from editions.documents.outputs.report.summary import summary
 from editions.documents.outputs.tables import tables_of
 from editions.domain.closing.document import closing_document
-from editions.domain.document import SCHEMA_14
+from editions.domain.document import SCHEMA_15
 from editions.domain.document.schemas import schema_id
 from editions.domain.result_lines import figure_lines
 from editions.models import ClosingReport, ClosingVersion
@@ -96,7 +96,7 @@ def tables(*documents):
 def test_an_annual_report_holds_and_shows_the_results(client, edition):
     document = json.loads(edition.document)
 
-    assert (document["schema"], list(LATEST.iter_errors(document))) == (SCHEMA_14, [])
+    assert (document["schema"], list(LATEST.iter_errors(document))) == (SCHEMA_15, [])
     assert not FOURTH.is_valid(document)
     assert document["results"] == {
         "price_index": {"index": "145.00", "source": {"fa": "مرکز آمار", "en": "SCI"}, "is_sample": False},
@@ -110,9 +110,9 @@ def test_an_annual_report_holds_and_shows_the_results(client, edition):
     }
     page = client.get("/en/progress/1403/editions/1/").text
     assert all(
-        text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-14")
+        text in page for text in ("Membership is worth our time", "Source of the price index: SCI.", "schema-15")
     )
-    assert client.get("/progress/editions/schema-14.json").json() == LATEST.schema
+    assert client.get("/progress/editions/schema-15.json").json() == LATEST.schema
     with translation.override("en"):
         assert {"Results for firms", "Members’ verdict"} < {one.name for one in tables_of(Reader(document, "en"), [])}
     assert [fault for fault in faults() if "document" in fault] == []

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from council.services import revoke_decision
-from editions.domain.document import SCHEMA_14
+from editions.domain.document import SCHEMA_15
 from editions.models import YearEdition
 from editions.services import begin_edition, propose_edition, run_publication, take_back_edition
 from editions.services.publishing import undo_publication
@@ -38,7 +38,7 @@ def test_an_edition_tells_what_was_corrected_and_taken_back(client):
     frozen = document(edition)
     page = client.get(reverse("editions:edition_detail", args=[1403, 1])).content.decode()
 
-    assert frozen["schema"] == SCHEMA_14
+    assert frozen["schema"] == SCHEMA_15
     assert LATEST.is_valid(frozen)
     assert not SECOND.is_valid(frozen)
     assert [(row["about"], row["subject"], row["former"], row["value"]) for row in frozen["corrections"]] == [
@@ -47,7 +47,7 @@ def test_an_edition_tells_what_was_corrected_and_taken_back(client):
     ]
     assert frozen["decisions"]
     assert wrong.number not in [row["number"] for row in frozen["decisions"]]
-    assert all(text in page for text in (before, "غلط تایپی", "اشتباه ثبت شد", "schema-14.json"))
+    assert all(text in page for text in (before, "غلط تایپی", "اشتباه ثبت شد", "schema-15.json"))
     assert list(faults()) == []
 
 

@@ -13,7 +13,7 @@ from council.models import Cluster
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.report import parts
 from editions.domain.document.handover import sign_off, sign_off_for
-from editions.domain.document.schemas import schema_14
+from editions.domain.document.schemas import schema_15
 from editions.domain.handover_text import handover_sentence
 from editions.models import ClosingReport
 from editions.models.closing import CRITERIA
@@ -57,7 +57,7 @@ def test_annual_report_states_it(client, made, settings):
 
     document = json.loads(build_editions.publish(build_editions.frozen(made)).document)
 
-    jsonschema.validate(document, schema_14())
+    jsonschema.validate(document, schema_15())
     assert SENTENCE in client.get("/en/progress/1403/editions/1/").text
     assert SENTENCE in str(list(parts.handover(Reader(document, "en"))))
     assert client.get("/en/progress/1403/editions/1/report.xlsx").getvalue().startswith(b"PK")

@@ -15,7 +15,7 @@ from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.tables import tables_of
 from editions.domain.closing.document import closing_document
 from editions.domain.differences import differences
-from editions.domain.document.schemas import schema_14
+from editions.domain.document.schemas import schema_15
 from editions.domain.todo import tasks_of
 from editions.models import ClosingReport
 from editions.services import begin_edition, freeze_edition
@@ -31,7 +31,7 @@ from tests.reports.build_year import day, evidence, small_year
 from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cheap_files")]
-SCHEMA = schema_14()
+SCHEMA = schema_15()
 PAGE = "/en/progress/1403/editions/1/"
 
 

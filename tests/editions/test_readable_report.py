@@ -100,7 +100,7 @@ def test_a_new_schema_alone_is_no_difference_and_names_no_withheld_row():
 @pytest.mark.django_db
 @pytest.mark.parametrize("schema", [SCHEMA_4, SCHEMA_5])
 def test_only_the_page_of_an_older_report_warns_of_zeros(client, monkeypatch, schema):
-    monkeypatch.setattr("editions.domain.document.building.SCHEMA_14", schema)
+    monkeypatch.setattr("editions.domain.document.building.SCHEMA_15", schema)
     made = small_year()
     published(made.one.year, 2, made.decision)
 

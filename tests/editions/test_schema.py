@@ -27,6 +27,7 @@ from editions.domain.document import (
     SCHEMA_11,
     SCHEMA_12,
     SCHEMA_14,
+    SCHEMA_15,
 )
 from editions.domain.document.schemas import schema_text
 from editions.services import begin_edition, freeze_edition
@@ -43,7 +44,7 @@ def validator(number):
 
 
 VALIDATOR, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH = map(validator, range(1, 11))
-LATEST = validator(14)
+LATEST = validator(15)
 
 
 def objects(part):
@@ -73,7 +74,8 @@ def objects(part):
         (TENTH, SCHEMA_10),
         (validator(11), SCHEMA_11),
         (validator(12), SCHEMA_12),
-        (LATEST, SCHEMA_14),
+        (validator(14), SCHEMA_14),
+        (LATEST, SCHEMA_15),
     ],
 )
 def test_it_is_a_schema_and_names_itself(found, name):
@@ -135,7 +137,7 @@ def test_an_edition_with_a_decision_by_mail_names_its_schema_and_verifies(client
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "4 for, 1 against, 0 abstained; by correspondence" in page
-    assert "/progress/editions/schema-14.json" in page
+    assert "/progress/editions/schema-15.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 
@@ -149,7 +151,7 @@ def test_an_edition_with_a_tie_says_who_decided_names_its_schema_and_verifies(cl
 
     assert [error.message for error in LATEST.iter_errors(json.loads(edition.document))] == []
     assert "the chair’s casting vote was in favour" in page
-    assert "/progress/editions/schema-14.json" in page
+    assert "/progress/editions/schema-15.json" in page
     assert [fault for fault in faults() if "decision" in fault or "document" in fault] == []
 
 

@@ -16,8 +16,8 @@ from editions.documents.interim.reading import state_document
 from editions.domain.closing.document import closing_document
 from editions.domain.closing.latest import with_latest
 from editions.domain.differences import differences
-from editions.domain.document import SCHEMA_9, SCHEMA_14
-from editions.domain.document.schemas import schema_14
+from editions.domain.document import SCHEMA_9, SCHEMA_15
+from editions.domain.document.schemas import schema_15
 from editions.domain.progress import status_counts
 from editions.domain.todo import tasks_of
 from editions.hooks import compared
@@ -99,8 +99,8 @@ def released(file, name):
 def test_report_stores_the_latest_figures():
     document = published()
 
-    validate(document, schema_14())
-    assert document["schema"] == SCHEMA_14
+    validate(document, schema_15())
+    assert document["schema"] == SCHEMA_15
     assert document["progress"]["latest"] == "86.9500"
     assert [plan["latest"] for plan in document["plans"]] == ["81.5000", "90.0000", "96.0000"]
     assert [plan["activities"][0]["latest"] for plan in document["plans"]] == ["81.5000", "90.0000", "96.0000"]

@@ -14,7 +14,7 @@ from editions.documents.interim.files import state_data
 from editions.documents.interim.reading import state_document
 from editions.domain.differences import differences
 from editions.domain.document import SCHEMA_11
-from editions.domain.document.schemas import schema_12, schema_14
+from editions.domain.document.schemas import schema_12, schema_15
 from tests.support.report_outputs import annual_output, closing_output, page_markup, stored_report
 from tests.support.surfaces import publish_report, text_at
 from tests.support.unverified_year import HALF, TODAY, build_year
@@ -75,7 +75,7 @@ def test_document_fits_its_schema(client, facilitator):
 
     snapshot = json.loads(client.get("/progress/1403/editions/1/snapshot.json").getvalue())
 
-    jsonschema.validate(snapshot, schema_14())
+    jsonschema.validate(snapshot, schema_15())
     assert client.get("/progress/editions/schema-12.json").json() == schema_12()
     assert [plan["headline"]["is_late"] for plan in snapshot["plans"]] == [False, True, True, False]
 

@@ -10,7 +10,7 @@ from council.models import ProgramYear
 from editions.documents.interim.reading import state_document
 from editions.domain.differences import differences
 from editions.domain.document import SCHEMA_12, SCHEMA_13
-from editions.domain.document.schemas import schema_12, schema_13, schema_14
+from editions.domain.document.schemas import schema_12, schema_13, schema_15
 from persian.jalali import today
 from tests.members import build_firms
 from tests.support import build
@@ -66,7 +66,7 @@ def test_published_report_fits_its_schema(client, facilitator, names_only):
 
     snapshot = json.loads(client.get("/progress/1403/editions/1/snapshot.json").getvalue())
 
-    jsonschema.validate(snapshot, schema_14())
+    jsonschema.validate(snapshot, schema_15())
     assert firm_counts(snapshot) == [None, None]
     assert client.get("/progress/editions/schema-13.json").json() == schema_13()
 

@@ -14,7 +14,7 @@ from council.models import ProgramYear
 from editions.documents.interim.reading import state_document
 from editions.domain.differences import differences
 from editions.domain.document import SCHEMA_13
-from editions.domain.document.schemas import schema_14
+from editions.domain.document.schemas import schema_15
 from editions.services import freeze_edition
 from filing.withholding.services import withhold
 from persian.jalali import today
@@ -65,7 +65,7 @@ def test_closed_year_agrees_with_its_csv(client, report):
     rows = csv.DictReader(io.StringIO(client.get("/en/progress/1403/report.csv").content.decode("utf-8-sig")))
     document = json.loads(report.document)
 
-    jsonschema.validate(document, schema_14())
+    jsonschema.validate(document, schema_15())
     assert {row["Status"] for row in rows} == {""}
     assert api_statuses(client) == [None, None]
     assert [plan["status"] for plan in document["plans"]] == [None, None]

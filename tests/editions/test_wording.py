@@ -10,6 +10,8 @@ from django.utils.html import strip_tags
 
 from accounts.domain import roles
 from editions.domain import document as document_package
+from editions.domain.document.schemas import schema_id
+from editions.domain.told import actor
 from editions.views.public import changes
 from editions.views.public.changes import change_rows
 from reports.domain.wording.words import Words
@@ -84,6 +86,16 @@ def test_people_are_named_as_on_the_page():
     )
     persian = written(lambda new: new["entries"][0].update(recorded_by={"seat": "supervisor", "institution": None}))
     assert not [text for text in persian if re.search("[a-z]", text)]
+
+
+@pytest.mark.parametrize(
+    ("number", "title"), [(14, "secretary (cluster development agent)"), (15, "secretary (facilitator)")]
+)
+def test_schema_chooses_the_secretarys_title(number, title):
+    with translation.override("en"):
+        named = actor({"seat": "secretary", "institution": None}, {}, {"schema": schema_id(number)})
+
+    assert named == (title, None)
 
 
 def test_votes_are_told_as_on_the_page():

@@ -84,12 +84,24 @@ def test_import_reads_a_renamed_role(staff_client):
 
 def test_minutes_give_the_pages_role(client, english):
     meeting = rich_meeting()
-    role = "secretary (cluster development agent)"
+    role = "secretary (facilitator)"
 
     minutes = client.get(reverse("council:minutes_word", args=[meeting.key])).getvalue()
 
     assert role in read_page(client, "council:composition")
     assert role in " ".join(word_text(minutes))
+
+
+def test_final_minutes_keep_their_title(client, english, monkeypatch):
+    monkeypatch.setattr("council.domain.minutes.canonical.FORMAT", 5)
+    meeting = rich_meeting()
+
+    page = read_page(client, "council:meeting_detail", meeting.key)
+    minutes = " ".join(word_text(client.get(reverse("council:minutes_word", args=[meeting.key])).getvalue()))
+
+    for text in (page, minutes):
+        assert "secretary (cluster development agent)" in text
+        assert "secretary (facilitator)" not in text
 
 
 def test_indicator_direction(staff_client):

@@ -15,7 +15,7 @@ from actionplans.registries.measures import breakdown_of, with_live
 from actionplans.services import take_reading
 from council.models import ProgramYear
 from editions.documents.interim.reading import state_document
-from editions.domain.document.schemas import schema_14
+from editions.domain.document.schemas import schema_15
 from editions.domain.headlines import indicator_note, indicator_result
 from handover.models import Criterion
 from persian.jalali import today
@@ -164,7 +164,7 @@ def test_report_fits_its_schema(course):
     document = read_document()
 
     for part in ("trainings", "results"):
-        jsonschema.validate(document[part], schema_14()["properties"][part] | {"$defs": schema_14()["$defs"]})
+        jsonschema.validate(document[part], schema_15()["properties"][part] | {"$defs": schema_15()["$defs"]})
     assert document["results"]["reach"] == {"reached": 1, "members": 3, "reached_is_minimum": True}
 
 

@@ -19,7 +19,7 @@ from editions.documents.interim.reading import state_document
 from editions.documents.outputs.pdf import report_data
 from editions.documents.outputs.reader import Reader
 from editions.documents.outputs.tables.plans import plans as plans_sheet
-from editions.domain.document.schemas import schema_14
+from editions.domain.document.schemas import schema_15
 from editions.services import begin_edition, freeze_edition
 from reports.registries.comparing import read_comparison
 from tests.actionplans import build_desk, build_plans, editing
@@ -107,7 +107,7 @@ def test_reported_figures_are_bars(client):
 def test_document_gives_no_verdict(year):
     report()
     document = state_document(year, MONTH_ENDS[1])
-    schema = schema_14()
+    schema = schema_15()
     for part in ("progress", "plans"):
         validate(document[part], schema["properties"][part] | {"$defs": schema["$defs"]})
     printed = str(report_data(Reader(document, "en"), "0" * 64, ""))

@@ -15,6 +15,7 @@ from editions.domain.document.building import (
     SCHEMA_12,
     SCHEMA_13,
     SCHEMA_14,
+    SCHEMA_15,
     edition_document,
     work_document,
 )
