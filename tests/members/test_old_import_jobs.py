@@ -11,7 +11,7 @@ from django.urls import reverse
 from members.models import ImportJob
 from members.services import imports
 from tests.members import build_firms
-from tests.members.build_sheets import HEADS, firm_row, upload, xlsx
+from tests.members.build_sheets import firm_row, upload, xlsx
 
 HEADS = [{"place": 0, "head": "نام", "name": "name", "samples": ["آوا"]}]
 OLD_FINDINGS = {
