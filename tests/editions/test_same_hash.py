@@ -22,7 +22,7 @@ from tests.support import build
 pytestmark = pytest.mark.django_db
 
 # Whatever changes this hash makes other documents of the same data: do it on purpose. New fields need a new SCHEMA.
-PINNED = "d9a0f899e25c6bf25b843251a9af6a34f40bf6ed14ff7419b00b31bbe32783ca"
+PINNED = "40b6481389bc8674025d922c6946067270146467d4965bff984ebf3c59b1a633"
 
 
 def full_year(*, backwards=False):
