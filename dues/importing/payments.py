@@ -19,9 +19,10 @@ from dues.importing.remembered import remember_payers, remembered_payers
 from dues.models import Payment
 from dues.services import bulk
 from dues.services.accounts import account_ids, by_account, lock_accounts
-from dues.services.duplicates import ledger_of
+from dues.services.duplicates import entry_of, ledger_of
 from dues.services.payments import obstacle_to_reversing, reverse_payments
 from filing.models import ImportBatch
+from filing.same_payment import Entry
 from members.models import Firm
 from persian.jalali import format_day
 from persian.numbers import number, rial
@@ -97,6 +98,15 @@ class DuesPayments(PaymentRecords):
 
     def payer_of(self, line: Line) -> Firm | None:
         return self.payers.of(line, is_from_bank=self.statement(line).is_from_bank)
+
+    def list_reversed(self) -> list[tuple[Hashable, Entry]]:
+        return [
+            (firm, entry_of(payment, account.subject))
+            for firm, accounts in self.debts.dues.items()
+            for account in (*accounts, *self.debts.courses[firm])
+            for payment in account.payments
+            if payment.is_reversed and not (payment.is_waiver or payment.is_credit_transfer)
+        ]
 
     def payer_names(self, row: PaymentRow) -> list[str]:
         return self.payers.names_in(row.line, row.payer)

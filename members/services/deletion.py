@@ -14,6 +14,7 @@ from members.models import Firm, JointAction
 from members.models.network import FEWEST_FIRMS
 from members.notifications.corrections import firm_deleted
 from members.services.directory import publish_firm
+from members.services.import_files import erase_producer_from_imports
 from members.services.logos import logos_of
 from members.services.review import refuse_own
 from post.models import Message
@@ -51,6 +52,8 @@ def delete_firm(*, firm: Firm, by: User, why: str) -> Outcome:
     logos = logos_of(list(Firm.objects.filter(pk__in=locked.records)))
     Firm.objects.filter(pk=firm.pk).update(is_listed=False)
     publish_firm(locked)  # updates the directory's counts
+    if locked.is_producer:
+        erase_producer_from_imports(list(Firm.objects.filter(pk__in=locked.records).values_list("pk", flat=True)))
     delete_mistake(locked, by=by, why=why, is_personal=locked.is_producer)
     remove_made(StoredFile.objects.filter(pk__in=[logo.pk for logo in logos]))
     Message.objects.filter(facts__firm=firm.pk).drop(Message.DropReason.SUPERSEDED)

@@ -32,7 +32,8 @@ TEXT_GUARD = re.compile(r'="([^"]*)"')  # how programs keep Excel from turning a
 # A replacement character, a question mark inside a Persian word, or UTF-8 that was opened as Windows-1252 or -1256.
 GARBLED = re.compile(r"\ufffd|[ء-ی]\?+[ء-ی]|(?:[ØÙÚÛ][^\x00-\x7f]){2}|[طظ][§¨±³¯„…†‡ˆ][طظغع]")
 FULL_WIDTH = {code: code - 0xFEE0 for code in range(0xFF01, 0xFF5F)}  # to ASCII; some keyboards write them
-NO_SIGNS = "\u200c\u200e\u200f\ufeff \t\r\n\u00a0-–—−ـ_"
+INVISIBLE = "\u200c\u200e\u200f\ufeff \t\r\n\u00a0"
+NO_SIGNS = f"{INVISIBLE}-–—−ـ_"
 NONE = {"ندارد", "نداریم", "نامشخص", "نامعلوم", "هیچ", "فاقد", "ندارم", "none", "n/a", "null", "unknown"}
 OLDEST_YEAR = 1600  # earlier years are not Gregorian
 JULIAN_BEGIN = 1_753_507  # days from March of the year -4800 to the first one that Python counts
@@ -144,6 +145,11 @@ def cell_text(value: Any) -> str:
 def is_blank(value: Any) -> bool:
     """Whether the cell is empty or a placeholder dash."""
     return value is None or (isinstance(value, str) and not value.strip(NO_SIGNS))
+
+
+def says_none(value: Any) -> bool:
+    """Whether somebody has written a dash or a word for nothing, and not just left the cell empty."""
+    return isinstance(value, str) and says_nothing(value) and bool(value.strip(INVISIBLE))
 
 
 def says_nothing(value: Any) -> bool:

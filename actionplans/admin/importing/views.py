@@ -26,7 +26,7 @@ def plans_import(request: HttpRequest, year: int) -> HttpResponse:
     return import_steps(
         request,
         plans_importer(of_year, signed_in_user(request)),
-        done=lambda: reverse("admin:actionplans_year", args=[year]),
+        done=lambda _checked: reverse("admin:actionplans_year", args=[year]),
         template="admin/actionplans/import_plans.html",
         title=_("Import plans"),
         year=of_year,

@@ -39,11 +39,17 @@ def choose_sheet(rows: list[PlanRow], year: ProgramYear, checked: Checked, answe
     names = list(dict.fromkeys(row.line.sheet.name for row in rows))
     if len(names) < 2 or not (have_different_days(rows, year) or have_same_activities(rows)):
         return rows
+    chosen = ask_for_sheets(names, checked, answers)
+    return [row for row in rows if row.line.sheet.name in chosen]
+
+
+def ask_for_sheets(names: list[str], checked: Checked, answers: Answers) -> list[str]:
+    """Return the names of the sheets to read; none while that is being asked."""
     choices = {str(place): name for place, name in enumerate(names)}
     key = question_key("progress_sheet", *names)
     answer = answers.values.get(key, "")
     if answer == ALL_SHEETS:
-        return rows
+        return names
     if answer not in choices:
         title = _("The sheets seem to be for different dates. Which one should be imported?")
         hint = _("Each import is for one date. For another month, upload the file again.")
@@ -51,7 +57,7 @@ def choose_sheet(rows: list[PlanRow], year: ProgramYear, checked: Checked, answe
         return []
     for name in (name for name in names if name != choices[answer]):
         checked.skipped.add(_("You chose to skip it."), name)
-    return [row for row in rows if row.line.sheet.name == choices[answer]]
+    return [choices[answer]]
 
 
 def have_different_days(rows: list[PlanRow], year: ProgramYear) -> bool:

@@ -123,7 +123,7 @@ def purchase_import(request: BuyerRequest) -> HttpResponse:
         purchases_importer(
             signed_in_user(request), tellers, key=f"purchases-{tellers[0].pk}" if tellers else "purchases"
         ),
-        done=lambda: reverse("market:need_desk_list"),
+        done=lambda _checked: reverse("market:need_desk_list"),
         template="market/needs/mine/import.html",
         frame="market/needs/mine/base.html",
         about=ABOUT,
