@@ -60,8 +60,31 @@ def test_vote_is_asked_without_a_column(staff_client):
     ]
 
 
+@pytest.mark.parametrize(
+    "words", ["بلاتصدی", "معرفی نشده", "متعاقباً معرفی می‌شود", "نماینده اداره کار", "Vacant", "TBD"]
+)
+def test_words_for_a_vacant_seat_are_asked_about(staff_client, words):
+    rows = [["نام", "نقش", "حق رأی", "از"], [words, "actor", "بله", DAY], ["سارا خالیدی", "actor", "بله", DAY]]
+    wizard = Wizard(staff_client, "seats", rows)
+
+    assert wizard.selected == [""]
+    assert wizard.choose("no-name").accept() == [("سارا خالیدی", "actor", True)]
+
+
+def test_such_words_may_be_a_name(staff_client):
+    rows = [["نام", "نقش", "حق رأی", "از"], ["علی نماینده معرفی", "actor", "بله", DAY]]
+
+    assert len(Wizard(staff_client, "seats", rows).choose("name").accept()) == 1
+
+
+def test_repeated_words_that_are_no_name_leave_out_all_their_rows(staff_client):
+    rows = [["نام", "نقش", "حق رأی", "از"], *[["در دست اقدام", "actor", "بله", DAY]] * 3, ["سارا", "actor", "بله", DAY]]
+
+    assert Wizard(staff_client, "seats", rows).choose("", "no-name").accept() == [("سارا", "actor", True)]
+
+
 def test_vacant_seat_can_be_left_out(staff_client):
-    rows = [["نام", "نقش", "از"], ["متعاقباً معرفی می‌شود", "actor", DAY], ["سارا", "actor", DAY]]
+    rows = [["نام", "نقش", "از"], ["فرد مورد نظر اداره", "actor", DAY], ["سارا", "actor", DAY]]
 
     assert Wizard(staff_client, "seats", rows).choose("yes", "none").accept() == [("سارا", "actor", True)]
 

@@ -41,6 +41,13 @@ def refused(checked):
     return [(row, head) for row, head, _reason in checked.problems]
 
 
+def kept_details(checked):
+    """What the only row cannot change."""
+    assert (checked.problems, checked.counts["changed"]) == ([], 0)
+    [line] = checked.layout.skipped
+    return line.partition("open its page: ")[2].rstrip(".").split(", ")
+
+
 def previewed(by, *lines):
     job = imports.begin_import(upload=upload(content(*lines), "firms.csv"), by=by)
     ImportJob.objects.filter(pk=job.pk).update(answers=SAME)
@@ -131,9 +138,9 @@ def test_filling_erases_nothing(staff):
         ({}, "Address", "Bazaar"),
     ],
 )
-def test_other_differences_refuse(staff, fields, head, cell):
+def test_other_differences_are_listed(staff, fields, head, cell):
     member(**fields)
-    assert (2, head) in refused(check(staff, f"Company,{head}", f"Looms,{cell}"))
+    assert head in kept_details(check(staff, f"Company,{head}", f"Looms,{cell}"))
 
 
 def test_number_of_another_firm_refuses(staff):
@@ -141,7 +148,7 @@ def test_number_of_another_firm_refuses(staff):
     build_firms.firm("Rugs", national_id=NUMBER)
     by_name = check(staff, "Company,National ID", f"Looms,{NUMBER}")
     by_code = check(staff, "Tracking code,National ID", f"{firm.tracking_code},{NUMBER}")
-    assert "“Rugs” already exists" in by_name.problems[0][2]
+    assert by_name.problems == by_code.problems
     assert by_code.problems == [[2, "National ID", "“Rugs” already has this number."]]
 
 
@@ -159,8 +166,8 @@ def test_one_number_for_two_members_refuses(staff):
 def test_filling_needs_the_right_to_edit(staff, facilitator):
     member()
     job = previewed(staff, "Company,City", "Looms,Yazd")
-    assert refused(check(facilitator, "Company,City", "Looms,Yazd")) == [(2, "City")]
-    assert refused(check(None, "Company,City", "Looms,Yazd")) == [(2, "City")]
+    assert kept_details(check(facilitator, "Company,City", "Looms,Yazd")) == ["City"]
+    assert kept_details(check(None, "Company,City", "Looms,Yazd")) == ["City"]
     with pytest.raises(ValidationError, match="someone who can edit members"):
         imports.confirm_import(job=job, by=facilitator)
 
@@ -168,7 +175,7 @@ def test_filling_needs_the_right_to_edit(staff, facilitator):
 def test_own_firm_is_left_to_a_colleague(staff):
     build_firms.representative(member(), staff)
     build.user(is_staff=True).groups.set(staff.groups.all())
-    assert refused(check(staff, "Company,City", "Looms,Yazd")) == [(2, "City")]
+    assert kept_details(check(staff, "Company,City", "Looms,Yazd")) == ["City"]
 
 
 def test_preview_shows_every_value(staff):
@@ -188,7 +195,7 @@ def test_edit_after_the_preview_is_kept(staff):
     firm = member()
     job = previewed(staff, "Company,City", "Looms,Yazd")
     edit(firm, staff, city="Ahvaz")
-    assert write(job).state == ImportJob.State.REFUSED
+    assert write(job).findings["has_changed"]
     assert stored(firm)[-1] == "Ahvaz"
 
 

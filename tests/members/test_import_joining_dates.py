@@ -48,8 +48,7 @@ def test_dated_file_is_not_asked(client, staff):
 
 
 @pytest.mark.parametrize("is_future", [True, False])
-def test_bad_date_keeps_the_input(wizard, staff, is_future):
-    leave_cluster(firm=build_firms.firm("Looms", national_id=None), by=staff, reason="Closed")
+def test_bad_date_keeps_the_input(wizard, is_future):
     day = jalali(today() + dt.timedelta(days=1)) if is_future else "soon"
     typed = {"joined_on": day, "channel": "phone", "invite": "on"}
     wizard.press("approve", typed)
@@ -77,8 +76,10 @@ def test_undone_admission_forgets_the_date(wizard, staff):
     assert Firm.objects.get(name="Looms").active_since is None
 
 
-def test_former_member_keeps_its_date(wizard, staff):
+def test_approve_all_readmits_no_former_member(wizard, staff):
     former = build_firms.firm("Looms", national_id=None)
     leave_cluster(firm=former, by=staff, reason="Closed")
     wizard.press("approve", {"joined_on": jalali(TYPED)})
-    assert dates()["Looms"] == former.active_since
+    assert dates() == {"Dyes": IN_FILE}
+    with pytest.raises(ValidationError, match="reviewed separately"):
+        approve_batch([Firm.objects.get(state=Firm.State.APPLIED).pk], staff)

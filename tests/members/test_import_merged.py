@@ -56,7 +56,7 @@ def test_same_list_adds_nobody(client, staff):
     [skipped] = second.items("skipped")
     second.write()
 
-    assert skipped.startswith("Row 3: “Looms” was merged from two records")
+    assert skipped.startswith("Row 3: “Looms” keeps its details")
     assert skipped.endswith("City.")
     assert list(Firm.objects.order_by("pk").values_list("state", "city")) == [("active", "Yazd"), ("merged", "Ahvaz")]
 
@@ -111,7 +111,7 @@ def test_firm_that_left_stays_away(staff, firm):
     leave_cluster(firm=firm, by=staff)
     checked = check(staff, f"Looms,{KEPT},Yazd", f"Karun Weaving,{DROPPED},Ahvaz")
     assert outcome(checked) == [(firm, "unchanged")] * 2
-    assert "Rows 2, 3: “Looms” has left the cluster" in " ".join(checked.layout.skipped)
+    assert [row.number for row in checked.former] == [2, 3]
 
 
 def test_blank_is_filled_once(client, staff):

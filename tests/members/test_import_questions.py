@@ -97,7 +97,7 @@ def test_a_licence_that_lost_its_zeros_is_asked_about(client, facilitator):
     client.force_login(facilitator)
     there = build_firms.firm("رایانه نخل", legal_kind="guild", licence_number="01234567", national_id=None)
     lost = [*NAKHL[:3], 1234567.0, *NAKHL[4:]]
-    for said, state, problems in [("same", State.REFUSED, True), ("other", State.READY, False)]:
+    for said, new in [("same", 0), ("other", 1)]:
         job = sent(xlsx([HEADS, lost]), by=facilitator)
         path = f"/admin/members/importjob/{job.pk}/change/"
         assert [one["number"] for one in job.findings["questions"]["alike"]] == ["01234567"]
@@ -108,7 +108,7 @@ def test_a_licence_that_lost_its_zeros_is_asked_about(client, facilitator):
 
         client.post(path, {"act": "answer", "alike-2": said})
 
-        assert (again(job).state, bool(job.problems)) == (state, problems)
+        assert (again(job).state, job.counts["new"]) == (State.READY, new)
     there.refresh_from_db()
     assert there.licence_number == "01234567"
 

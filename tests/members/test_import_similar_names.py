@@ -99,7 +99,10 @@ def test_match_gains_number_and_keeps_name(send, staff, state, name):
     elif state == "edited":
         edit_member(firm=Firm.objects.get(), values={"city": "Yazd"}, by=staff, seen=0)
     later = send([name, NUMBER, PHONE]).press("answer", {"alike-2": "same"})
-    assert f"Row 2: {NAME_KEPT}" in later.items("notes")
+    if state == "imported":
+        assert f"Row 2: {NAME_KEPT}" in later.items("notes")
+    else:
+        assert "open its page: Name of the firm." in later.items("skipped")[0]
     later.write()
     assert list(Firm.objects.values_list("name", "national_id")) == [(SHORT, NUMBER)]
     assert check([name, NUMBER, PHONE]).counts == {"new": 0, "changed": 0, "unchanged": 1}
@@ -196,11 +199,13 @@ def test_producers_are_not_matched_by_part():
     assert not possible_duplicates(firm)
 
 
-def test_producers_other_name_is_refused():
+def test_producer_keeps_its_name():
     build_firms.allow_producers()
     build_firms.producer("Sara Ahmadi", contact_phone=PHONE)
     people = csv_bytes([["Sara Ahmadian", PHONE]], ["Company", "Contact phone"])
-    assert check_file(people, "people.csv", answers={"alike": {"2": "same"}}).problems
+    checked = check_file(people, "people.csv", answers={"alike": {"2": "same"}})
+    assert checked.counts == {"new": 0, "changed": 0, "unchanged": 1}
+    assert "“Sara Ahmadi” keeps its details" in " ".join(checked.layout.skipped)
 
 
 @pytest.mark.parametrize("count", [2, 20])

@@ -2,6 +2,7 @@
 
 import datetime as dt
 import re
+import uuid
 from collections import defaultdict
 
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -66,13 +67,17 @@ def address_of(importer):
 
 
 class Wizard:
-    """One file on its way. ``content``: bytes, the rows of one sheet, or a ``Page``."""
+    """One file on its way. ``content``: bytes, the rows of one sheet, or a ``Page``.
 
-    def __init__(self, client, importer, content, name="list.xlsx"):
+    ``values``: what is typed on the upload page.
+    """
+
+    def __init__(self, client, importer, content, name="list.xlsx", values=None):
         if not isinstance(content, bytes):
             content = as_xlsx(content if isinstance(content, Page) else Page(content))
         self.client, self.importer, self.address = client, importer, address_of(importer)
-        self.post({"file": SimpleUploadedFile(name, content), "key": str(hash(content))})
+        typed = {f"value-{name}": value for name, value in (values or {}).items()}
+        self.post({"file": SimpleUploadedFile(name, content), "key": uuid.uuid4().hex} | typed)
 
     def post(self, data):
         self.page = self.client.post(self.address, data)

@@ -74,10 +74,12 @@ class EarlierCells:
             self.starts[id(sheet)] = month_bounds(*min(months))[0] if months else None
         return self.starts[id(sheet)]
 
-    def identify_figure(self, line: Line, subject: Any, figure: Decimal) -> tuple[Identity, Identity]:
+    def identify_figure(self, line: Line, record: Any) -> tuple[Identity, Identity]:
         """As the figure of the import's days, and as a cell of this file. A new sheet for the month makes them one."""
-        cell = (self.figure_name, subject.pk, f"{figure.normalize():f}")
-        return (*cell, self.date.days[0]), (*cell, self.find_start(line.sheet))
+        subject = getattr(record, self.subject_field)
+        cell = (self.figure_name, subject.pk, f"{getattr(record, self.figure_name).normalize():f}")
+        is_backdated = record.as_of < self.date.day  # to the day of its plan's stop
+        return (*cell, record.as_of if is_backdated else self.date.days[0]), (*cell, self.find_start(line.sheet))
 
     def is_wanted(self, line: Line, record: Any, *, shown: str, is_unchanged: bool) -> bool:
         """False only if the figure was entered before, and the user skips it.
@@ -89,7 +91,7 @@ class EarlierCells:
         name = f"{subject}: {shown}"
         if (subject.pk, figure) in self.withdrawn:
             return ask_about_withdrawn(line, name)
-        of_these_days, of_this_file = self.identify_figure(line, subject, figure)
+        of_these_days, of_this_file = self.identify_figure(line, record)
         identities = [of_these_days] if is_unchanged else [of_these_days, of_this_file]
         return self.imports.is_wanted(line, name, *identities)
 
@@ -100,7 +102,7 @@ class EarlierCells:
         texts = {name: text for name in self.text_names if (text := getattr(record, name))}
         identities = [self.identify_text(subject, text) for text in texts.values()]
         if figure is not None:
-            identities += self.identify_figure(line, subject, figure)
+            identities += self.identify_figure(line, record)
         left_out = self.find_left_out(line, subject, texts)
         for name in left_out:
             setattr(record, name, "")

@@ -1,5 +1,7 @@
 """Progress that is imported, and then verified together or undone."""
 
+from functools import cached_property
+
 from actionplans.models import ActionPlan, ProgressEntry
 from filing.models import ImportBatch
 from tests.actionplans import progress_files as files
@@ -7,6 +9,11 @@ from tests.simulation.machine import action, invariant
 
 
 class ProgressImports:
+    @cached_property
+    def progress_files(self):
+        """By import, how its file was sent, if all its rows were added."""
+        return {}
+
     def standing_import(self):
         return self.pick(ImportBatch.objects.filter(kind="progress", undone_at=None))
 
@@ -15,12 +22,24 @@ class ProgressImports:
         plan = self.plan(ActionPlan.objects.filter(state="running"))
         rows = [[*files.HEADS, "Number of the activity", "Reason for the decrease"]]
         activities = self.some(plan.activities.in_newest_baseline(), 2)
-        rows += [[plan.number, one.title, self.pick([10, 60, 100]), one.number, "Recount"] for one in activities]
+        rows += [
+            [plan.number, one.title, self.pick([10, 60, 100]), one.number, self.unique("Recount")] for one in activities
+        ]
         sent = (self.browser(self.facilitator), rows, self.reporting_day(plan), plan.year.year)
         preview = files.upload(*sent)
         self.require(preview.find_form(button=("act", "write")))
         files.confirm(preview, files.tick_all(preview))
         assert not files.upload(*sent).find_form(button=("act", "write")), "The same upload adds something"
+        batch = ImportBatch.objects.first()
+        if len(batch.created) == len(activities):
+            self.progress_files[batch.pk] = sent
+
+    @action(weight=2)
+    def upload_old_progress(self):
+        """Whatever has become of its reports, the file asks, or offers no ticked row."""
+        batch = self.pick(ImportBatch.objects.filter(pk__in=self.progress_files, undone_at=None))
+        page = files.upload(*self.progress_files[batch.pk])
+        assert not page.tree.xpath("//input[starts-with(@name, 'edit-tick-')][@checked]"), "An old file adds something"
 
     @action(weight=1)
     def verify_progress_import(self):

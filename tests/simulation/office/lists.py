@@ -31,10 +31,7 @@ class OldLists(Dues):
 
     @action(weight=14)
     def upload_old_list(self):
-        """A former member that was never merged is left out, because a list may readmit it."""
-        self.require(self.dropped)
-        listed = [firm for firm in self.firms if firm.is_active or firm in self.dropped]
-        rows = [row for firm in listed for row in (firm.row, *self.dropped.get(firm, []))]
+        rows = [row for firm in self.firms for row in (firm.row, *self.dropped.get(firm, []))]
         lines = ["Company,National ID", *(f"{row.name},{row.national_id}" for row in rows)]
         file = SimpleUploadedFile("members.csv", "\n".join(lines).encode())
         page = self.staff_page("admin:members_importjob_add").form("file").submit({"file": file}).accepted()
@@ -46,6 +43,8 @@ class OldLists(Dues):
             self.reach("a list named three records of one firm")
         if not all(firm.is_active for firm in self.dropped):
             self.reach("a list named a merged firm that had left")
+        if any(not firm.is_active and firm not in self.dropped for firm in self.firms):
+            self.reach("a list named a former member")
 
     @invariant(every=1)
     def each_firm_has_one_record(self):

@@ -35,12 +35,13 @@ class Money(Dues):
     follow_ups = {
         "pay_course_fee": ("withdraw", "change_course_fee"),
         "withdraw": ("enrol_again", "refund"),
-        "import_payments": ("undo_import", "merge"),
+        "import_payments": ("undo_import", "merge", "upload_old_statement"),
     }
 
     def set_up(self):
         super().set_up()
         self.course_fees, self.places, self.imports = {}, [], {}
+        self.statements = {}  # by import, its file
         self.announce_course()
 
     def announce_course(self):
@@ -171,7 +172,17 @@ class Money(Dues):
         go_on(page.browser.client, send(page.browser.client, page.url, xlsx([HEADS, *rows])))
         for (_firm, account), line in lines.items():
             self.add_line(account, line)
-        self.imports[ImportBatch.objects.exclude(pk__in=[batch.pk for batch in self.imports]).get()] = [*lines.values()]
+        batch = ImportBatch.objects.exclude(pk__in=[batch.pk for batch in self.imports]).get()
+        self.imports[batch] = [*lines.values()]
+        self.statements[batch] = xlsx([HEADS, *rows])
+
+    @action(weight=2)
+    def upload_old_statement(self):
+        """Its payments may have been reversed, or their firms merged. The ledger shows whether one counts again."""
+        batch = self.pick([batch for batch, lines in self.imports.items() if lines])
+        page = self.staff_page("admin:dues_payment_import")
+        checked = send(page.browser.client, page.url, self.statements[batch]).context["checked"]
+        assert not checked.rows, "An old statement adds a payment unasked"
 
     @action(weight=2)
     def undo_import(self):
