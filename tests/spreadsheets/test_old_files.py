@@ -10,7 +10,7 @@ from django.urls import get_resolver
 from django.utils.module_loading import autodiscover_modules
 
 from actionplans import services
-from actionplans.models import ActionPlan, Activity, Funding, IndicatorReading, Payment, ProgressEntry
+from actionplans.models import ActionPlan, Activity, IndicatorReading, Payment, ProgressEntry
 from actionplans.services import payments, returns
 from council.models import Seat
 from dues import models as dues
