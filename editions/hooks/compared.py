@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from council.models import Decision
 from editions.domain.closing.latest import with_latest
 from editions.domain.headlines import has_schedule, year_headline
+from editions.domain.payments import AMOUNTS
 from editions.domain.progress import series, status_counts, totals
 from editions.models import YearEdition
 from members.domain.surveys.withdrawn import JOBS, withdrawn_of
@@ -60,8 +61,7 @@ def figures_of(edition, document, corrections=()):
         "firms": firms and firms["firms"],
         "asked": (document["firms"] or {}).get("asked"),
         "staff": firms and firms["staff"],
-        "approved": money["total"]["approved"] if money["lines"] else None,
-        "paid": money["total"]["paid"] if money["lines"] else None,
+        **{name: money["total"][name] if money["lines"] else None for name in AMOUNTS},
         "gaps": gaps["addressed"] if any(gaps.values()) else None,
         "gaps_closed": gaps["closed"] if any(gaps.values()) else None,
         "readiness": handover and Decimal(handover["share"]),

@@ -38,9 +38,13 @@ def names_baseline(row: Any, document: Document) -> bool:
 
 
 def names_budget_line(row: Any, document: Document) -> bool:
-    own = row.plan.key, row.institution.key, row.kind, row.decision and row.decision.number
-    lines = values_at(document, "money.lines")
-    return any(own == (line["plan"], line["institution"]["key"], line["kind"], line["decision"]) for line in lines)
+    """A line with only an advance on the report's day names no decision."""
+    own = row.plan.key, row.institution.key, row.kind
+    decisions = (row.decision.number, None) if row.approved is not None else ()
+    return any(
+        own == (line["plan"], line["institution"]["key"], line["kind"]) and line["decision"] in decisions
+        for line in values_at(document, "money.lines")
+    )
 
 
 def names_course(row: Any, document: Document) -> bool:

@@ -45,6 +45,8 @@ class Compared:
     staff: int | None = None
     approved: int | None = None
     paid: int | None = None
+    paid_cash: int | None = None
+    paid_in_kind: int | None = None
     gaps: int | None = None
     gaps_closed: int | None = None
     readiness: Decimal | None = None
@@ -122,6 +124,8 @@ def compared(progress, decisions, money):
         staff=total.staff if total else None,
         approved=money.approved if money else None,
         paid=money.paid if money else None,
+        paid_cash=money.paid_cash if money else None,
+        paid_in_kind=money.paid_in_kind if money else None,
         gaps=year.gaps if year.gaps or year.gaps_closed else None,
         gaps_closed=year.gaps_closed if year.gaps or year.gaps_closed else None,
         readiness=standing.share if standing else None,

@@ -276,7 +276,7 @@
 
 // Headline figures: what, how much, and what belongs to it. A tile that would be alone joins the row before it.
 #let tiles(rows) = {
-  let groups = if rows.len() > 4 and calc.rem(rows.len(), 3) == 1 {
+  let groups = if rows.len() > 3 and calc.rem(rows.len(), 3) == 1 {
     (..rows.slice(0, -4).chunks(3), rows.slice(-4))
   } else { rows.chunks(3) }
   let tile((name, value, note)) = block(fill: wash, radius: 4pt, inset: 10pt, width: 100%, height: 2.75cm)[

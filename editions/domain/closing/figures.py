@@ -1,13 +1,15 @@
 """The closing report's figures on plans and money, read from the annual reports' documents. None is “No data”."""
 
-from collections import defaultdict
 from collections.abc import Callable
 from decimal import Decimal
+from operator import itemgetter
 from typing import Any
 
+from actionplans.domain.budget.money import grouped
 from actionplans.domain.progress.headline import Headline
 from actionplans.domain.progress.phrases import Percent
 from editions.domain.headlines import figure_with_unverified, plan_headline, year_headline
+from editions.domain.payments import line_amounts
 from editions.domain.result_lines import Document
 from editions.domain.told import year_shares
 from persian.numbers import points_between
@@ -66,11 +68,8 @@ def handover(name: str) -> Figure:
 
 def plan_budgets(document: Document) -> dict[str, dict[str, int]]:
     """What was approved and paid, by the plan's key."""
-    sums: dict[str, dict[str, int]] = defaultdict(lambda: {"approved": 0, "paid": 0})
-    for line in document["money"]["lines"]:
-        for name in ("approved", "paid"):
-            sums[line["plan"]][name] += line[name]
-    return dict(sums)
+    by_plan = grouped(document["money"]["lines"], itemgetter("plan"))
+    return {plan: line_amounts(lines) for plan, lines in by_plan}
 
 
 def total(figure: Figure, documents: list[Document]) -> int | None:

@@ -17,6 +17,7 @@ from reports.domain.reading.home_reading import HomeRows
 from reports.domain.reading.reading import round_of
 from reports.domain.wording.addresses import Addresses
 from reports.domain.wording.firms import firms_words, response_rate, tables_of
+from reports.domain.wording.support import in_kind_note
 from reports.domain.wording.words import Words, sentence
 from reports.views.pages.money import in_unit, institution_url, unit_for
 from reports.views.pages.year.year_detail import fact
@@ -78,12 +79,17 @@ def of_current_year(rows: HomeRows, words: Words) -> Iterator[Block]:
         trained = words.figure(reach.trained)
         title = ngettext("person trained", "people trained", reach.trained)
         yield fact("", trained, title, when, addresses.trainings(), sample=bool(reach.samples))
-    if paid := Sums.of(money).paid:
+    sums = Sums.of(money)
+    if paid := sums.paid:
         unit, name = unit_for(paid)
         count = len({line.funding.institution_id for line in money if line.paid})
         note = ngettext("from %(count)s partner in %(year)s", "from %(count)s partners in %(year)s", count)
         note %= {"count": words.count(count), "year": words.year_name(year.year)}
         title = _("%(unit)s of budget paid") % {"unit": name}
+        if not sums.paid_cash:
+            title = pgettext("key figure", "%(unit)s provided in kind") % {"unit": name}
+        elif sums.paid_in_kind:
+            note = _(", ").join([note, in_kind_note(sums)])
         sample = any(line.funding.plan.is_sample for line in money)
         yield fact("", in_unit(paid, unit, words), title, note, addresses.money(), sample=sample)
     if plans := [row.plan for row in rows.year_rows.progress.plans if row.figures]:

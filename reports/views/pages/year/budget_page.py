@@ -12,6 +12,7 @@ from persian.numbers import DASH, rial, rial_in_words, with_percent_sign
 from reports.domain.reading.reading import YearRows
 from reports.domain.unrecorded_years import is_unrecorded
 from reports.domain.wording.addresses import Addresses
+from reports.domain.wording.support import advance_notes, in_kind_note
 from reports.domain.wording.words import Words
 from reports.registries.year_notices import workbooks_of_day
 from reports.views.pages.money import paid_of_budget, share
@@ -73,6 +74,8 @@ def exact_total(total: Sums, words: Words) -> str:
     """“6,710,000,000 of 11,250,000,000 rials (59.6%)”, or the approved amount where no payment is recorded."""
     if not total.paid:
         return str(rial(total.approved))
+    if not total.approved:
+        return str(rial(total.paid))
     amounts = _("%(share)s of %(weight)s") % {"share": words.figure(total.paid), "weight": rial(total.approved)}
     percentage = paid_share(total, words)
     return f"{amounts} ({percentage})" if percentage else amounts
@@ -97,10 +100,12 @@ def paid_row(sums: Sums, scale: int, words: Words) -> Block:
     """A row of ``reports/ranked.html``. Without a recorded payment it does not say that nothing was paid."""
     amounts = {"share": words.figure(sums.paid), "weight": words.figure(sums.approved)}
     note = _("%(share)s of %(weight)s") if sums.paid else _("%(weight)s approved; no payments recorded")
+    of_budget = note % amounts if sums.approved else amounts["share"]
+    facts = [of_budget, in_kind_note(sums, words.figure)]
     return {
         "value": paid_share(sums, words) or DASH,
         "bar": meter(sums.paid, scale=scale, track=sums.approved),
-        "note": note % amounts,
+        "note": ". ".join([_("; ").join(filter(None, facts)), *advance_notes(sums, words.figure)]),
     }
 
 
