@@ -1,7 +1,7 @@
 """Dashboard summary of each running year's progress."""
 
 from dataclasses import dataclass
-from decimal import ROUND_HALF_UP, Decimal
+from decimal import Decimal
 from typing import Any
 
 from accounts.models import User
@@ -10,7 +10,7 @@ from actionplans.domain.progress.figures import PlanProgress, YearProgress, defa
 from actionplans.domain.progress.headline import Headline, headline_of
 from actionplans.domain.working_years import running_years
 from council.models import ProgramYear
-from persian.numbers import BILLION, MILLION, number, rial_in_words
+from persian.numbers import part_in_words, rial_in_words
 from persian.pairs import in_language
 
 
@@ -62,17 +62,12 @@ def budget_of(year: ProgramYear, user: User) -> Budget | None:
         return None
     sums = Sums.of(lines)
     return Budget(
-        paid=_in_unit_of(sums.paid, sums.approved),
+        paid=part_in_words(sums.paid, sums.approved),
         approved=rial_in_words(sums.approved),
         share=Decimal(100 * sums.paid) / sums.approved,
         institutions=len({line.funding.institution_id for line in lines}),
         has_payments=bool(sums.paid),
     )
-
-
-def _in_unit_of(amount: int, total: int) -> str:
-    unit = BILLION if total >= BILLION else MILLION if total >= MILLION else 1
-    return number((Decimal(amount) / unit).quantize(Decimal("0.01"), rounding=ROUND_HALF_UP))
 
 
 def _summary(progress: YearProgress) -> YearSummary:

@@ -3,13 +3,15 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
+from operator import itemgetter
 
+from actionplans.domain.budget.money import grouped
 from actionplans.domain.indicators.indicator_results import Result
 from editions.documents.interim.brief import overdue_activities
 from editions.documents.interim.period import Period
 from editions.documents.interim.reading import Document
 from editions.domain.headlines import indicator_result
-from editions.domain.told import date_of, late_plans, reading_day, told_by_activity
+from editions.domain.told import activity_shortfall, date_of, late_plans, reading_day, told_by_activity
 
 
 @dataclass(frozen=True)
@@ -24,11 +26,15 @@ class Delay:
 
 @dataclass(frozen=True)
 class WorkDone:
-    """An activity's texts, each with its newest report, oldest first. One that no baseline holds has no title."""
+    """An activity's texts, each with its newest report, oldest first. One that no baseline holds has no title.
+
+    ``texts`` say what was done, and ``decreases`` why the figure fell.
+    """
 
     key: str
     title: Document | None
     texts: list[tuple[str, Document]]
+    decreases: list[tuple[str, Document]]
 
 
 @dataclass(frozen=True)
@@ -43,7 +49,7 @@ class Measured:
 
 
 def delays(period: Period) -> list[Delay]:
-    """The overdue activities, and those short of expected in a late plan; the plan furthest behind first."""
+    """The overdue activities, and those short of expected in a late plan; the largest shortfall first, by plan."""
     overdue = {row["key"] for row in overdue_activities(period.after)}
     places = {plan["key"]: place for place, (plan, _said) in enumerate(late_plans(period.after))}
     running = [plan for plan in period.plans if not plan["stopped_by"]]
@@ -52,7 +58,7 @@ def delays(period: Period) -> list[Delay]:
     return [
         Delay(plan, row, told.get(row["key"]), is_overdue=row["key"] in overdue)
         for plan in running
-        for row in plan["activities"]
+        for row in sorted(plan["activities"], key=activity_shortfall, reverse=True)
         if row["key"] in overdue or (plan["key"] in places and is_short(row))
     ]
 
@@ -64,23 +70,22 @@ def is_short(activity: Document) -> bool:
 
 
 def work_done(period: Period, plan: Document) -> list[WorkDone]:
-    """A text that was repeated is given once, and a later text for the same day corrects an earlier one."""
     earlier = period.earlier_plans.get(plan["key"], {"activities": []})
     titles = {row["key"]: row["title"] for row in (*earlier["activities"], *plan["activities"])}
-    of_day = {(row["activity"], row["as_of"]): row for row in period.reports[plan["key"]] if work_text(row)}
-    told: dict[str, dict[str, Document]] = {}
-    for report in of_day.values():
-        told.setdefault(report["activity"], {})[work_text(report)] = report
-    return [
-        WorkDone(key, titles.get(key), sorted(texts.items(), key=lambda pair: pair[1]["as_of"]))
-        for key, texts in told.items()
-    ]
+    telling = [row for row in period.reports[plan["key"]] if row["narrative"] or row["fall_reason"]]
+    found = []
+    for key, reports in grouped(telling, itemgetter("activity")):
+        # A withheld report has its notice in place of both texts, and once is enough.
+        falls = [row for row in reports if not (row["withheld"] and row["narrative"])]
+        found.append(WorkDone(key, titles.get(key), list_texts(reports, "narrative"), list_texts(falls, "fall_reason")))
+    return found
 
 
-def work_text(report: Document) -> str:
-    """What was done, and why the figure fell. A withheld report has its notice in place of both."""
-    texts = dict.fromkeys(text for text in (report["narrative"], report["fall_reason"]) if text)
-    return "\n".join(texts)
+def list_texts(reports: list[Document], name: str) -> list[tuple[str, Document]]:
+    """A text that was repeated is given once, and a later text for the same day corrects an earlier one."""
+    of_day = {row["as_of"]: row for row in reports if row[name]}
+    newest = {row[name]: row for row in of_day.values()}
+    return sorted(newest.items(), key=lambda pair: pair[1]["as_of"])
 
 
 def measured(period: Period) -> Iterator[Measured]:

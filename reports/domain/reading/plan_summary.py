@@ -14,8 +14,9 @@ from actionplans.domain.progress.figures import PlanProgress, plan_progress
 from actionplans.models import ActionPlan, Evidence, ProgressEntry
 from council.models import ProgramYear
 from filing.withholding import Withheld
+from reports.domain.reading.obstacles import public_obstacles
 from reports.domain.reading.plan_reading import ReportCount, count_reports, read_indicators, read_paper_corrections
-from reports.domain.reading.reading import needs_reason, read_obstacles
+from reports.domain.reading.reading import needs_reason
 from reports.domain.reading.year_results import YearResult
 
 
@@ -27,7 +28,7 @@ class PlanSummary:
     reports: dict[Any, Any]
     counts: dict[Any, ReportCount]
     evidence: dict[int, list[Evidence]]
-    reason: dict[str, Any] | None
+    reasons: list[dict[str, Any]]
     results: list[YearResult]
     money: list[Line]
     withheld: Withheld
@@ -46,14 +47,13 @@ def read_summary(year: ProgramYear, number: int, *, user: AnyUser, day: dt.date 
     results = read_indicators(progress)
     reports = withheld.mask(newest_reports(progress))
     rewind([plan, *(row.indicator for row in results)], year, progress.day)
-    reasons = read_obstacles([plan.pk] if needs_reason(progress.figures) else [], progress.day)
-    withheld.mask_values(ProgressEntry, reasons.values())
+    reasons = public_obstacles([progress] if needs_reason(progress.figures) else [], progress.day, withheld)
     return PlanSummary(
         progress=progress,
         reports={row.activity_id: row for row in reports},
         counts=count_reports(plan, Q(as_of__lte=progress.day)),
         evidence=public_evidence(reports),
-        reason=reasons.get(plan.pk),
+        reasons=reasons.get(plan.pk, []),
         results=[row for row in results if not row.is_retired],
         money=funding_lines(plan.fundings.all(), user=user, day=day_of_money(year, progress.day)),
         withheld=withheld,
