@@ -45,6 +45,7 @@ def reports_overview(request: HttpRequest) -> HttpResponse:
         "today": today(),
         "is_narrowed": queue is not None,
         "period_form": PeriodForm(years=years) if offers_periods else None,
+        "has_summary": queue is None and any(year.start <= today() for year in years),
         "closing": None if queue else closing_summary(user, sorted(year.year for year in years if year.is_summed_up)),
         **sample_context(row.edition for row in rows if row.edition),
     }

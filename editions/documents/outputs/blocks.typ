@@ -196,9 +196,9 @@
 })
 
 // A few years from left to right, with every value labelled. A second line is dashed; a gap interrupts a line.
-#let trend-chart(it) = chart(it.alt, block(width: 250pt, height: 104pt, {
+#let trend-chart(it, width: 250pt) = chart(it.alt, block(width: width, height: 104pt, {
   set text(size: 7pt, fill: muted)
-  let (floor, step) = (82pt, 250pt / it.periods.len())
+  let (floor, step) = (82pt, width / it.periods.len())
   let x(at) = (at + 0.5) * step
   let y(height) = floor - height * 56pt
   let label(at, dy, body) = place(top + left, dx: at * step, dy: dy, box(width: step, align(center, body)))

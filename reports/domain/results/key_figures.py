@@ -1,4 +1,7 @@
-"""The key figures of the results page. Each names its own year and respondents, because they may differ."""
+"""The key figures of the results page. Each names its own year and respondents, because they may differ.
+
+A change is one year's, and says so: the chart below it covers the whole programme, and may point the other way.
+"""
 
 from fractions import Fraction
 from typing import Any
@@ -43,7 +46,8 @@ def _jobs(results: Results) -> Figure:
     more = ngettext("%(count)s more job", "%(count)s more jobs", abs(added))
     fewer = ngettext("%(count)s fewer job", "%(count)s fewer jobs", abs(added))
     change = (more if added > 0 else fewer) % {"count": number(abs(added))} if added else _("No change in jobs")
-    return figure | {"figure": change, "title": _("at firms that responded in both years"), "total": jobs}
+    title = _("in %(year)s, at firms that also responded the year before") % {"year": year_name(year)}
+    return figure | {"figure": change, "title": title, "total": jobs}
 
 
 def _money(results: Results, name: str) -> Figure:
@@ -57,11 +61,12 @@ def _money(results: Results, name: str) -> Figure:
         return _source(year, survey) | {"figure": amount, "is_long": True}
     real = results.real_growth(year, survey, name)
     change = Fraction(current) if real is None else real
-    title = _("the same firms’ %(what)s, in real terms")
+    title = _("the same firms’ %(what)s in %(year)s, in real terms")
     if real is None:
-        title = _("the same firms’ %(what)s, at current prices")
+        title = _("the same firms’ %(what)s in %(year)s, at current prices")
     figure = left_to_right({1: "+", 0: "", -1: "−"}[direction(change)] + whole_percent(abs(change)))
-    return _source(year, survey) | {"figure": figure, "title": title % {"what": NAMES[name]}, "total": amount}
+    title %= {"what": NAMES[name], "year": year_name(year)}
+    return _source(year, survey) | {"figure": figure, "title": title, "total": amount}
 
 
 def _source(year: int, survey: Survey) -> Figure:
