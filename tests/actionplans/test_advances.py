@@ -39,7 +39,9 @@ def history(line):
 def figures(line, day):
     lines, payments = plan_money(line.plan, user=AnonymousUser(), day=day)
     assert lines == year_money(line.plan.year, user=AnonymousUser(), day=day)
-    return [one.paid for one in lines], [(one.paid_on, one.amount, one.running, one.is_advance) for one in payments]
+    totals = {one.paid_on: one.running for one in payments}  # at the end of each day
+    rows = sorted((one.paid_on, one.amount, totals[one.paid_on], one.is_advance) for one in payments)
+    return [one.paid for one in lines], rows
 
 
 @pytest.mark.parametrize("seed", range(8))
@@ -56,12 +58,20 @@ def test_order_of_entry_changes_nothing(case, line, staff, seed):
             results.append({day: figures(line, day) for day in DAYS})
 
     assert results[0] == results[1] == results[2]
-    assert results[0][APPROVED - DAY] == ([], [])
-    for day in DAYS[2:]:
+    for day in DAYS:
         paid, rows = results[0][day]
         assert sum(paid) == paid_by[day]
         for paid_on, _amount, _running, is_advance in rows:
             assert is_advance == (paid_by[paid_on] > approved_by[paid_on])
+
+
+def test_one_day_is_in_the_order_of_entry(line, staff):
+    for amount in (200, 50):
+        pay_line(funding=line, amount=amount, paid_on=APPROVED, by=staff)
+
+    _lines, payments = plan_money(line.plan, user=AnonymousUser(), day=APPROVED)
+
+    assert [payment.running for payment in payments] == [200, 250]
 
 
 def test_reversal_lifts_the_label(line, staff):
@@ -94,5 +104,5 @@ def test_earlier_page_explains_the_excess(line, staff):
     pay_line(funding=line, amount=600, paid_on=APPROVED, by=staff)
     page = f"/en/progress/1403/plans/{line.plan.number}/"
 
-    assert "Includes advances" in open_public(f"{page}?as_of=1403-04-31").text
-    assert "Includes advances" not in open_public(page).text
+    assert f"{LABEL}: 300 rials." in open_public(f"{page}?as_of=1403-04-31").text
+    assert LABEL not in open_public(page).text

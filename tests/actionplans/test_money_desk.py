@@ -223,7 +223,7 @@ def test_a_refused_payment_keeps_what_was_typed_and_the_chosen_file(desk, fundin
 
     assert form.errors == {"amount": ["بیش از مانده مبلغ مصوب است. مانده: ۱٬۰۰۰٬۰۰۰ ریال."]}
     assert 'value="۲٬۰۰۰٬۰۰۰"' in refused.content.decode()
-    pay(desk, funding, amount="۵۰۰", note="قسط", kept=token)
+    pay(desk, funding, amount="۵۰۰٬۰۰۰", note="قسط", kept=token)
 
     assert Payment.objects.get().file == file
     assert StoredFile.objects.count() == 1

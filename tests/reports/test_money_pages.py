@@ -81,12 +81,12 @@ def test_the_year_sums_what_was_approved_and_paid_by_institution_and_by_plan(cli
         "500 rials in kind 500 rials",
     ]
     assert ranked(section(response, "money-funders")) == [
-        ["School", "16.7%", "500 of 3,000"],
+        ["School", "16.7%", "500 of 3,000; all in kind"],
         ["Company", "70.0%", "700 of 1,000"],
     ]
     assert ranked(section(response, "money-plans")) == [
         ["2. برنامه دوم", "—", "2,500 approved; no payments recorded"],
-        ["1. Plan one", "80.0%", "1,200 of 1,500"],
+        ["1. Plan one", "80.0%", "1,200 of 1,500; including 500 in kind"],
     ]
 
 
@@ -94,8 +94,8 @@ def test_the_yearly_page_says_what_was_paid_of_the_budget_and_leads_to_the_rest(
     response = client.get(YEAR)
     part = section(response, "money-funders")
 
-    assert section(response, "paid").text == "۱٬۲۰۰ ریال پرداختی از ۴٬۰۰۰ ریال مصوب"
-    assert texts(part, "li") == ["شرکت ۷۰۰ از ۱٬۰۰۰", "آموزشگاه ۵۰۰ از ۳٬۰۰۰"]
+    assert section(response, "paid").text == "۱٬۲۰۰ ریال پرداختی از ۴٬۰۰۰ ریال مصوب، شامل ۵۰۰ ریال غیرنقدی"
+    assert texts(part, "li") == ["شرکت ۷۰۰ از ۱٬۰۰۰", "آموزشگاه ۵۰۰ از ۳٬۰۰۰ تماماً غیرنقدی"]
     assert [bar_of(bar) for bar in part.one("ul").all(class_="meter")] == [
         {"track": "33.3%", "fill": "23.3%"}, {"track": "100%", "fill": "16.7%"},
     ]  # fmt: skip
@@ -153,7 +153,7 @@ def test_the_plan_shows_its_commitments_with_their_decisions_and_every_payment(c
             ["نهاد", "نوع", "تعهد اولیه", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
             ["شرکت خرید تجهیزات", "نقدی", "۱٬۰۰۰", "۱٬۰۰۰", "۷۰۰", "۱۴۰۳/۰۱-۰۱"],
             ["آموزشگاه", "غیرنقدی", "۵۰۰", "۵۰۰", "۵۰۰", "۱۴۰۳/۰۱-۰۱"],
-            ["جمع", "", "", "۱٬۵۰۰", "۱٬۲۰۰", ""],
+            ["جمع", "", "", "۱٬۵۰۰", "۱٬۲۰۰", "شامل ۵۰۰ غیرنقدی"],
         ],
         [
             ["تاریخ و نهاد", "نوع", "مبلغ", "جمع تجمعی", "یادداشت"],
@@ -197,7 +197,7 @@ def test_an_institution_shows_its_commitments_year_by_year_with_the_years_number
             ["برنامه عمل", "نوع", "تعهد اولیه", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
             ["۱. برنامه یکم", "غیرنقدی", "۵۰۰", "۵۰۰", "۵۰۰", "۱۴۰۳/۰۱-۰۱"],
             ["۲. برنامه دوم", "نقدی", "۲٬۵۰۰", "۲٬۵۰۰", "—", "۱۴۰۳/۰۲-۰۱"],
-            ["جمع", "", "", "۳٬۰۰۰", "۵۰۰", ""],
+            ["جمع", "", "", "۳٬۰۰۰", "۵۰۰", "تماماً غیرنقدی"],
         ],
         [
             ["برنامه عمل", "نوع", "تعهد اولیه", "تصویب‌شده", "پرداخت‌شده", "مصوبه"],
@@ -211,7 +211,7 @@ def test_each_number_leads_to_where_the_same_number_is_made(client, paid):
     """Year → institution and year → plan carry the same sums; plan → decision carries the same commitment."""
     year = shown(client.get(MONEY)).one("main")
     links = dict(year.links())
-    approved_and_paid = {name: note.split(" از ")[::-1] for name, _share, note in ranked(year)}
+    approved_and_paid = {name: note.partition("؛")[0].split(" از ")[::-1] for name, _share, note in ranked(year)}
 
     path, _hash, anchor = links["آموزشگاه"].partition("#")
     there = shown(client.get(path)).one("table", id=anchor)

@@ -19,7 +19,8 @@ def firms():
 def test_figures_name_their_own_year(client, firms):
     survey(1403, firms, staff=9)
     page = shown(client.get(PAGE))
-    assert "5 fewer jobs at firms that responded in both years 45 jobs at 5 firms, 2024/25." in page.one(id="jobs").text
+    assert "5 fewer jobs in 2024/25, at firms that also responded the year before" in page.one(id="jobs").text
+    assert "45 jobs at 5 firms, 2024/25." in page.one(id="jobs").text
     assert page.one(id="local_sales").text == "5 billion rials local sales at 5 firms, 2023/24."
     assert page.all(id="exports") == []
     assert "may differ from a final annual report" in page.one(id="method").text

@@ -54,5 +54,5 @@ def budget_sentences(sums: Sums, write: Write = rial_in_words) -> str:
     if not (sums.paid_in_kind or advances):
         return _("Of the %(approved)s approved by the council, %(paid)s has been paid.") % amounts
     approved = _("The council approved %(approved)s.") % amounts if sums.approved else ""
-    given = _("So far: %(support)s.") % {"support": support_words(sums.paid_cash, sums.paid_in_kind, write)}
+    given = _("Support received: %(support)s.") % {"support": support_words(sums.paid_cash, sums.paid_in_kind, write)}
     return " ".join(filter(None, [approved, given, advances]))

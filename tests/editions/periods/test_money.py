@@ -52,7 +52,7 @@ def plans():
 
 
 def paid_by_quarter(funder=""):
-    return [sum(period_of(days, funder=funder).payments().values()) for days in QUARTERS]
+    return [period_of(days, funder=funder).paid_in_period("cash") for days in QUARTERS]
 
 
 def test_quarters_and_funders_add_up(plans):

@@ -53,6 +53,14 @@ class AmountColumns:
     def head(self) -> list[str]:
         return [f"{title}\n({unit_for(self.largest)[1]})" for title in self.titles]
 
+    @property
+    def narrow_head(self) -> list[str]:
+        """For a crowded table: three columns in the room of two."""
+        if not self.separates_kinds:
+            return self.head
+        unit = f"({unit_for(self.largest)[1]})"
+        return ["\n".join([*title.split(" ", 1), *unit.split()]) for title in self.titles]
+
     def widths(self, width: float = 0) -> list[float]:
         return [width] * len(self.titles)
 
