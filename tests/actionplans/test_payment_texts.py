@@ -60,7 +60,7 @@ def press(page, act, values=None):
 
 
 def test_typed_note_is_private(desk, funding):
-    values = {"amount": "1000", "paid_on": "1403/04/01", "note": SECRET}
+    values = {"amount": "1000000", "paid_on": "1403/04/01", "note": SECRET}
     submit_form(desk, payments_url(funding), values).accepted()
     assert public_pages_with(SECRET) == []
     assert SECRET in desk.get(payments_url(funding)).text

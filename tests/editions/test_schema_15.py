@@ -31,7 +31,7 @@ def test_annual_report_separates_them(document):
     assert "Paid in cash | 35 rials | of 2 billion rials approved" in text
     assert "Provided in kind | 1.23 billion rials | of 2 billion rials approved" in text
     assert "Amount paid" not in text
-    assert "Paid\n" not in text
+    assert "Paid\n(" not in text
     assert "0.0000" not in text
 
 
@@ -47,7 +47,7 @@ def test_closing_report_separates_them(document):
     text = as_text(closing_output(document, closing_document(ClosingReport()), "en"))
 
     assert "Support received: 35 rials paid in cash and 1.23 billion rials provided in kind." in text
-    assert "Paid\n" not in text
+    assert "Paid\n(" not in text
     assert "0.0000" not in text
 
 

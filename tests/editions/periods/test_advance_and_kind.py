@@ -7,6 +7,7 @@ from io import BytesIO
 import pytest
 from jsonschema import Draft202012Validator
 from openpyxl import load_workbook
+from pypdf import PdfReader
 
 from actionplans.services.line_payments import reverse_whole_payment
 from editions.documents.interim.caption import caption
@@ -179,6 +180,21 @@ def test_period_names_cash_and_kind_apart(advance, in_kind):
         assert "1.75" not in text
     assert "100 million rials" in sections["Paid in cash in this period"]
     assert "1.65 billion rials" in sections["In kind in this period"]
+
+
+def test_long_opening_stays_on_one_slide(client, plan):
+    name = "General Department of Technical and Vocational Training"
+    funder = build.institution("training", "آموزش", name_en=name)
+    for kind in ("cash", "in_kind"):
+        line = build.funding(
+            plan, 900 * MILLION, pledged=900 * MILLION, institution=funder, kind=kind, decision=approval()
+        )
+        for paid_on in (day(3, 1), day(11, 1)):
+            build.payment(line, 123_450_000, paid_on=paid_on)
+
+    response = client.get("/en/progress/1403/state-slides.pdf?from=1403-10-01&as_of=1403-12-30&funder=training")
+
+    assert "Prepared on" in PdfReader(BytesIO(response.content)).pages[0].extract_text()
 
 
 def test_status_report_has_a_column_for_each(client, advance, in_kind):

@@ -252,19 +252,23 @@ def test_pages_api_and_files_give_the_same_figures(client, settings, live_media)
 
     book = book_of(client.get(f"/en{report}report.xlsx").getvalue())
     cells, rows = {what: value for _part, what, value in book["Summary"].values}, [*book["Action plans"].values][1:]
-    names = ("Approved", "Paid", "Exports, in rials", "Sales to buyers of the province, in rials", "People employed")
-    assert [cells[name] for name in names] == [*amounts, firms["staff"]]
+    names = ("Approved", "Cash and in kind together", "Exports, in rials", "Sales to buyers of the province, in rials")
+    assert [cells[name] for name in (*names, "People employed")] == [*amounts, firms["staff"]]
     verified = [str(share) for share in (cells["Verified percent"], *(row[11] for row in rows))]
     assert [shown(share, "0.01") for share in verified] == [row["verified"] for row in (year, *plans)]
     assert {row[-2:] for row in [*book["Firms and jobs"].values][2:]} == {("hidden", "hidden")}
 
+    by_kind = [sum(row["paid"] for row in funding if row["kind"] == kind) for kind in ("cash", "in_kind")]
     with translation.override("en"):
-        shared = [rial_in_words(amount).split()[0] for amount in amounts]
+        shared = [rial_in_words(amount).split()[0] for amount in (amounts[0], *amounts[2:])]
+        paid = [rial_in_words(amount).split()[0] for amount in by_kind]
     shared += [shown(share).replace("100.0", "100%") for share in verified]
     shared += [firms["staff"], *(row[-1].partition(":")[0] for row in rows)]  # each plan's verdict
     live = "".join(text_at(client, f"/progress/1404/{page}") for page in ("", "plans/", "money/", "firms/"))
     page, pdf, word = (text_at(client, report + name) for name in ("", "report.pdf", "report.docx"))
     assert [missing(shared, text) for text in (live, page, pdf, word)] == [[]] * 4
+    assert [missing(paid, text) for text in (live, pdf, word)] == [[]] * 3
+    assert missing([f"{amount:,}" for amount in by_kind], page) == []
     assert not re.search("ontrack|atrisk", pdf + word, re.IGNORECASE)
 
     PriceIndex.objects.update(value=F("value") * 3)

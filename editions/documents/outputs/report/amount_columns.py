@@ -50,16 +50,23 @@ class AmountColumns:
         return [_("Approved"), *self.paid_titles.values()]
 
     @property
+    def unit_name(self) -> str:
+        return str(unit_for(self.largest)[1])
+
+    @property
     def head(self) -> list[str]:
-        return [f"{title}\n({unit_for(self.largest)[1]})" for title in self.titles]
+        return [f"{title}\n({self.unit_name})" for title in self.titles]
+
+    @property
+    def narrow_titles(self) -> list[str]:
+        return [title.replace(" ", "\n", 1) for title in self.titles]
 
     @property
     def narrow_head(self) -> list[str]:
         """For a crowded table: three columns in the room of two."""
         if not self.separates_kinds:
             return self.head
-        unit = f"({unit_for(self.largest)[1]})"
-        return ["\n".join([*title.split(" ", 1), *unit.split()]) for title in self.titles]
+        return ["\n".join([title, *f"({self.unit_name})".split()]) for title in self.narrow_titles]
 
     def widths(self, width: float = 0) -> list[float]:
         return [width] * len(self.titles)
