@@ -196,9 +196,9 @@
 })
 
 // A few years from left to right, with every value labelled. A second line is dashed; a gap interrupts a line.
-#let trend-chart(it) = chart(it.alt, block(width: 250pt, height: 104pt, {
+#let trend-chart(it, width: 250pt) = chart(it.alt, block(width: width, height: 104pt, {
   set text(size: 7pt, fill: muted)
-  let (floor, step) = (82pt, 250pt / it.periods.len())
+  let (floor, step) = (82pt, width / it.periods.len())
   let x(at) = (at + 0.5) * step
   let y(height) = floor - height * 56pt
   let label(at, dy, body) = place(top + left, dx: at * step, dy: dy, box(width: step, align(center, body)))
@@ -276,7 +276,7 @@
 
 // Headline figures: what, how much, and what belongs to it. A tile that would be alone joins the row before it.
 #let tiles(rows) = {
-  let groups = if rows.len() > 4 and calc.rem(rows.len(), 3) == 1 {
+  let groups = if rows.len() > 3 and calc.rem(rows.len(), 3) == 1 {
     (..rows.slice(0, -4).chunks(3), rows.slice(-4))
   } else { rows.chunks(3) }
   let tile((name, value, note)) = block(fill: wash, radius: 4pt, inset: 10pt, width: 100%, height: 2.75cm)[
