@@ -15,7 +15,7 @@ class DuesConfig(AppConfig):
         from dues.domain.account import amounts_owed
         from dues.domain.balances import accounts_of, paid_for
         from dues.hooks import erasing, merging, panels
-        from dues.hooks.data_checks import UNPAID_COURSES
+        from dues.hooks.data_checks import SUSPENDED_CHARGES, UNPAID_COURSES
         from dues.hooks.joining import fee_panel
         from dues.hooks.measures import MEASURES
         from dues.models import Receipt
@@ -53,3 +53,4 @@ class DuesConfig(AppConfig):
         personal_data.register_notice("dues", erasing.ledger_notice)
         erasing.register_blanks()
         data_checks.register(UNPAID_COURSES)
+        data_checks.register(SUSPENDED_CHARGES)

@@ -20,6 +20,7 @@ from core.admin.pages import for_who_may, framed
 from dues import services
 from dues.admin.forms import ChangeFeeForm, EntryReasonForm, RefundForm, RetainForm, SplitForm, TransferForm, WaiverForm
 from dues.domain.balances import OWES_COURSE_FEE, Account, Subject, account_of, accounts_of, fee_of
+from dues.domain.liability import is_charged_by_default, is_suspended_throughout
 from dues.domain.settlement import (
     breakdown,
     group_breakdown,
@@ -30,7 +31,6 @@ from dues.domain.settlement import (
     payer_accounts,
 )
 from dues.models import Charge, Payment, Receipt, sum_of
-from dues.services.charges import liable_members
 from dues.services.payments import may_waive
 from dues.services.receipts import obstacle_to_confirming, question_about
 from dues.services.surplus import moves_key, offered_splits
@@ -177,8 +177,12 @@ def charge_page(request: HttpRequest, object_id: str) -> HttpResponse:
     if charge.merged_into_id and request.method != "POST":
         return redirect("admin:dues_charge_change", charge.merged_into_id)
     charge = charge.merged_into or charge
-    is_liable = liable_members(charge.schedule).filter(pk=charge.firm_id).exists()
-    return AccountPage(request, charge).respond(title=charge.firm, charge=charge, is_liable=is_liable)
+    return AccountPage(request, charge).respond(
+        title=charge.firm,
+        charge=charge,
+        is_deletable=not is_charged_by_default(charge.firm, charge.schedule),
+        was_suspended=is_suspended_throughout(charge.firm, charge.schedule),
+    )
 
 
 @for_who_may(MAY_SEE_COURSE_FEES)

@@ -1,6 +1,6 @@
 """Admin forms for fees, single charges, refunds and exports."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from copy import copy
 from typing import Any
 
@@ -9,22 +9,31 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from accounts.models import User
+from core.forms.confirming import bind_tick
 from core.forms.reasons import reason_field, reason_form
 from dues.domain.balances import Account
 from dues.forms import PaymentForm
 from dues.importing.exports import EXPORTS
-from dues.models import FeeSchedule
-from dues.services.charges import chargeable_firms, recalculated
+from dues.models import Charge, FeeSchedule
+from dues.services.charges import chargeable_firms, draft_default_charges, recalculated
 from dues.services.surplus import Split, offered_splits, proposed_split, split_labels
 from filing.versions import VersionedModelForm
 from members.models import Firm
 from persian.forms import JalaliDateField, JalaliYearField, NormalisedCharField, RialField, RialOrZeroField
-from persian.numbers import number
+from persian.jalali import today
+from persian.numbers import number, rial
 from trainings.forms.fee_change import FeeChangeForm
 
 
+CONFIRMS_CHARGES = "confirms_charges"
+
+
 class FeeScheduleForm(FeeChangeForm, VersionedModelForm):
+    """``charges``: the drafts that were confirmed with a new fee, for a year that has begun."""
+
     former: FeeSchedule | None = None
+    charges: Sequence[Charge] = ()
+    confirms_charges = forms.BooleanField(label=_("Charges"), required=False, widget=forms.HiddenInput)
 
     def clean_newcomers_pay(self) -> str:
         return str(self.cleaned_data["newcomers_pay"] or self.instance.newcomers_pay)
@@ -41,6 +50,27 @@ class FeeScheduleForm(FeeChangeForm, VersionedModelForm):
                 newcomers = gettext("Only members who are charged from now on")
                 self.ask_whom(newcomers=newcomers, everyone=everyone % {"count": number(members)})
         return self.cleaned_data
+
+    def full_clean(self) -> None:
+        super().full_clean()
+        if self.is_bound and not self.instance.pk and not self.errors:
+            self.confirm_charges(self.instance)
+
+    def confirm_charges(self, schedule: FeeSchedule) -> None:
+        charges = draft_default_charges(schedule)
+        if not charges:
+            return
+        has_begun = schedule.starts_on <= today()
+        if has_begun:
+            label = gettext("Charge the active members now: %(count)s, for %(amount)s in total")
+            self.charges = charges
+        else:
+            label = gettext("Charge the active members when the year begins: today %(count)s, for %(amount)s in total")
+        total = sum(charge.amount or 0 for charge in charges)
+        self[CONFIRMS_CHARGES].label = label % {"count": number(len(charges)), "amount": rial(total)}
+        shown = [(charge.firm_id, charge.amount) for charge in charges]
+        if not bind_tick(self, CONFIRMS_CHARGES, schedule.year, shown):
+            self.add_error(CONFIRMS_CHARGES, gettext("Check the number and the total, tick this box and save again."))
 
 
 class MemberField(forms.ModelChoiceField):

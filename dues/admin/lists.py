@@ -21,7 +21,7 @@ from core.admin.tabs import tab_filter
 from core.admin.years import jalali_year_filter, program_year_filter
 from dues import services
 from dues.admin import accounts, pages
-from dues.admin.forms import FeeScheduleForm
+from dues.admin.forms import CONFIRMS_CHARGES, FeeScheduleForm
 from dues.domain.balances import hides_course_fees, year_totals
 from dues.importing import blank_payments, payments_importer
 from dues.models import RECEIVED, REFUNDED, TRANSFERRED, Charge, FeeSchedule, Payment, Receipt
@@ -230,6 +230,10 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
         url = reverse("admin:dues_feeschedule_mistake", args=[obj.pk])
         return [Action("mistake", label, url=url, permission="dues.add_feeschedule", is_destructive=True)]
 
+    def get_fields(self, request: HttpRequest, obj: Any = None) -> Any:
+        fields = super().get_fields(request, obj)
+        return fields if obj else [CONFIRMS_CHARGES, *fields]
+
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         if db_field.name in Firm.Size.values:
             return RialOrZeroField(label=db_field.formfield().label)
@@ -252,9 +256,9 @@ class FeeScheduleAdmin(FeeChangeAdmin, JalaliModelAdmin, VersionedAdmin):  # typ
 
     def save_model(self, request: HttpRequest, obj: FeeSchedule, form: Any, change: bool) -> None:
         super().save_model(request, obj, form, change)
-        services.put_fees_in_force(
-            schedule=obj, by=signed_in_user(request), former=form.former, to_everyone=form.applies_to_everyone
-        )
+        user = signed_in_user(request)
+        services.put_fees_in_force(schedule=obj, by=user, former=form.former, to_everyone=form.applies_to_everyone)
+        services.save_charges(charges=form.charges, by=user)
         if not change and missing_charges(obj):
             text = gettext("Some members of that year have left or are suspended, and were not charged.")
             link = f"{reverse('admin:dues_add_charges')}?year={obj.year}"

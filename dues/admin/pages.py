@@ -56,12 +56,28 @@ def add_charges(request: HttpRequest) -> HttpResponse:
     if response := actions.dispatch():
         return response
     context = frame(request, title=_("Add charges"), schedule=schedule, schedules=schedules, missing=missing)
+    context |= {
+        "total": sum(charge.amount or 0 for charge in missing),
+        "shown": " ".join(f"{charge.firm_id}:{charge.amount}" for charge in missing),
+        "unticked": read_shown(request).keys() - read_ticked(request),
+    }
     return render(request, "admin/dues/add_charges.html", context | {"page_actions": actions}, status=actions.status)
 
 
+def read_ticked(request: HttpRequest) -> set[int]:
+    return {sent_number(value) or 0 for value in request.POST.getlist("firm")}
+
+
+def read_shown(request: HttpRequest) -> dict[int, int | None]:
+    """By firm, the amounts on the page that was sent."""
+    pairs = (text.partition(":") for text in request.POST.get("shown", "").split())
+    return {sent_number(firm) or 0: sent_number(amount) for firm, _colon, amount in pairs}
+
+
 def charge_selected(request: HttpRequest, schedule: FeeSchedule) -> None:
-    firms = {sent_number(value) or 0 for value in request.POST.getlist("firm")}
-    if charges := services.add_missing_charges(schedule=schedule, firms=firms, by=signed_in_user(request)):
+    amounts = read_shown(request)
+    shown = {firm: amounts.get(firm) for firm in read_ticked(request)}
+    if charges := services.add_missing_charges(schedule=schedule, shown=shown, by=signed_in_user(request)):
         facts = {"count": number(len(charges)), "amount": rial(sum(charge.amount or 0 for charge in charges))}
         messages.success(request, _("Members charged: %(count)s, for %(amount)s in total.") % facts)
     else:

@@ -15,6 +15,7 @@ from dues.domain.settlement import itemise, purpose_of
 from dues.importing.allocation import Debts, year_of
 from dues.importing.columns import MEMBER, PAYMENTS, PURPOSE, REFERENCE, find_doubts
 from dues.importing.payers import Payers
+from dues.importing.refunds import DuesRefunds, allocate_refund
 from dues.importing.remembered import remember_payers, remembered_payers
 from dues.models import Payment
 from dues.services import bulk
@@ -31,6 +32,7 @@ from spreadsheets.importing.spec import Answers, Checked, Importer, Missing
 from spreadsheets.importing.undo import Undo
 from spreadsheets.payments.columns import AMOUNT, PAID_ON
 from spreadsheets.payments.records import CODED_COLUMNS, PaymentRecords, write_payments
+from spreadsheets.payments.refunds import Refunds, load_deductions
 from spreadsheets.payments.transfers import PaymentRow, Transfer
 from spreadsheets.payments.wording import Wording
 from spreadsheets.reading.sheets import Sheet
@@ -120,22 +122,30 @@ class DuesPayments(PaymentRecords):
         is_remainder = any(account.outstanding == amount for account in accounts)
         return 0 if is_remainder else max(account.fee for account in self.debts.dues[payer])
 
+    def load_refunds(self) -> Refunds:
+        return DuesRefunds(self.ledgers, load_deductions(self.kind), self.debts)
+
     def accept_replacements(self, replacements: list[Transfer]) -> list[Transfer]:
-        """None: a recorded payment may have a receipt, parts in other years, or have been used as credit."""
-        text = _(
-            "This refund is left out, because its payment of %(amount)s on %(day)s is already recorded. Reverse that "
-            "payment on the member’s account, then record or import it again without the refunded amount."
-        )
-        for record in replacements:
-            record.line.warn(text % {"amount": rial(record.replaces.amount), "day": format_day(record.entry.paid_on)})
-        return []
+        """The refunds are allocated before the payments, which may settle a debt that a refund has reopened."""
+        for refund in replacements:
+            try:
+                new_debt = allocate_refund(refund, self.debts)
+            except ValidationError as error:
+                refund.line.refuse_all(error)
+                continue
+            text = _("A refund of %(amount)s will be entered on the account of “%(member)s”.")
+            text %= {"amount": rial(-refund.entry.amount), "member": refund.payer}
+            debt = _("It will owe %(amount)s again.") % {"amount": rial(new_debt)} if new_debt else ""
+            refund.line.note(f"{text} {debt}".strip())
+        return replacements
 
     def settle(self, rows: list[tuple[Line, Transfer]]) -> list[tuple[Line, Transfer]]:
         """Rows that name their year come first, then the others by date, however the file is sorted."""
         rows = super().settle(rows)
         if not self.checked.is_good:
             return rows
-        for line, transfer in sorted(rows, key=lambda row: (not row[1].years, row[1].entry.paid_on)):
+        received = [row for row in rows if row[1].entry.amount > 0]
+        for line, transfer in sorted(received, key=lambda row: (not row[1].years, row[1].entry.paid_on)):
             try:
                 self.debts.allocate(transfer, self.statement(line))
             except ValidationError as error:
@@ -153,13 +163,16 @@ class DuesPayments(PaymentRecords):
 
     def validate(self, line: Line, record: Transfer) -> None:
         for payment in record.payments:
-            payment.clean_fields(exclude=bulk.RELATIONS)
+            bulk.clean_entry(payment)
 
     def shown(self, record: Transfer) -> list[str]:
         entry = record.entry
         payments = record.payments
         names_learners = self.debts.sees_courses
-        if split := self.debts.splits.get(record):
+        if entry.amount < 0:
+            parts = itemise([(one.subject, -one.amount) for one in payments], names_learners=names_learners)
+            purpose = f"{_('Refunded')} · {' + '.join(parts)}"
+        elif split := self.debts.splits.get(record):
             purpose = split.describe(names_learners=names_learners)
         elif len(payments) == 1 and (names_learners or payments[0].charge_id):
             purpose = purpose_of(payments[0].subject)
@@ -172,11 +185,14 @@ class DuesPayments(PaymentRecords):
 
     def totals(self, records: list[Transfer]) -> list[tuple[Any, str]]:
         sums: Counter[str] = Counter()
-        for payment in (payment for record in records for payment in record.payments):
+        received = [record for record in records if record.entry.amount > 0]
+        for payment in (payment for record in received for payment in record.payments):
             sums[purpose_of(payment.subject) if payment.charge else _("Course fees")] += payment.amount
         surplus = sum(split.surplus for split in self.debts.splits.values())
         refunds = [(_("Of these, refunds due"), number(surplus))] if surplus else []
-        return [*super().totals(records), *((label, number(sums[label])) for label in sorted(sums)), *refunds]
+        if refunded := -sum(record.entry.amount for record in records if record.entry.amount < 0):
+            refunds.append((_("Refunded, in rials"), number(refunded)))
+        return [*super().totals(received), *((label, number(sums[label])) for label in sorted(sums)), *refunds]
 
     def write_all(self, records: list[Transfer]) -> list[Payment]:
         payments = [payment for record in records for payment in record.payments]

@@ -7,6 +7,7 @@ from dues.services.charges import (
     charge_members,
     charge_new_members,
     put_fees_in_force,
+    save_charges,
     use_current_size,
 )
 from dues.services.courses import set_fee_recording

@@ -1,7 +1,6 @@
 """Setting a year's fees and charging the members."""
 
-import datetime as dt
-from collections.abc import Collection
+from collections.abc import Mapping, Sequence
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -9,11 +8,11 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from accounts.models import User
+from dues.domain.liability import is_charged_by_default, is_liable, joined_on, with_standing
 from dues.models import MONTHS, MOST_RIALS, Charge, FeeSchedule
 from dues.services.payments import locked_account, may_waive, required_reason
-from filing.services import record_change
+from filing.services import record_change, record_changes
 from members.models import Firm
-from members.services.membership import periods_of
 from persian.jalali import today
 from persian.numbers import rial
 
@@ -27,7 +26,7 @@ def lock_schedule(schedule: FeeSchedule) -> FeeSchedule:
 def put_fees_in_force(
     *, schedule: FeeSchedule, by: User, former: FeeSchedule | None = None, to_everyone: bool = True
 ) -> None:
-    """Call it when a schedule was saved; ``former`` is the row as it was before.
+    """Call it when a schedule was saved; ``former`` is the row as it was before. It adds no charge.
 
     A change applies to whoever is charged from now on, and with ``to_everyone`` to the existing charges too.
     """
@@ -38,7 +37,6 @@ def put_fees_in_force(
     if to_everyone and (charges := recalculated(schedule, former)):
         Charge.objects.bulk_update(charges, ["amount", "months"], batch_size=500)
         record_change(schedule, by=by, old="", new="fee recalculated")
-    charge_members(schedule)
 
 
 def recalculated(schedule: FeeSchedule, former: FeeSchedule | None) -> list[Charge]:
@@ -55,16 +53,6 @@ def recalculated(schedule: FeeSchedule, former: FeeSchedule | None) -> list[Char
             charge.months = months
             changed.append(charge)
     return changed
-
-
-def joined_on(firm: Firm, schedule: FeeSchedule) -> dt.date | None:
-    """When the firm joined, or rejoined if it was away as the year began."""
-    back = (gap.rejoined_on for gap in firm.gaps.all() if gap.left_on <= schedule.starts_on < gap.rejoined_on)
-    return next(back, firm.active_since)
-
-
-def was_member(firm: Firm, schedule: FeeSchedule) -> bool:
-    return any(start <= schedule.ends_on and end > schedule.starts_on for start, end in periods_of(firm))
 
 
 def set_months(charge: Charge, months: int, by: User | None) -> None:
@@ -86,32 +74,35 @@ def new_charge(schedule: FeeSchedule, firm: Firm) -> Charge:
     return Charge(schedule=schedule, firm=firm, size=firm.size, months=months, amount=amount, charged_on=today())
 
 
-def liable_members(schedule: FeeSchedule) -> QuerySet[Firm]:
-    """Today's members; for a past year, those of them who belonged at its end."""
-    members: QuerySet[Firm] = Firm.objects.members_on(min(today(), schedule.ends_on))
-    return members
-
-
 def chargeable_firms() -> QuerySet[Firm]:
     """Present and former members."""
     return Firm.objects.filter(active_since__isnull=False, merged_into=None)
 
 
-def uncharged(firms: QuerySet[Firm], schedule: FeeSchedule) -> QuerySet[Firm]:
-    return firms.exclude(pk__in=schedule.charges.values("firm")).prefetch_related("gaps")
+def draft_charges(schedule: FeeSchedule, firms: QuerySet[Firm]) -> list[Charge]:
+    """Unsaved charges for those of the firms that are liable and have none. The schedule may be unsaved too."""
+    charged = Charge.objects.filter(schedule__year=schedule.year).values("firm")
+    uncharged = with_standing(firms.filter(active_since__lte=schedule.ends_on).exclude(pk__in=charged))
+    return [new_charge(schedule, firm) for firm in uncharged.order_by("sort_text", "pk") if is_liable(firm, schedule)]
+
+
+def draft_default_charges(schedule: FeeSchedule) -> list[Charge]:
+    """Those of today's active members, which a new fee or the scheduled job adds."""
+    return draft_charges(schedule, Firm.objects.active())
 
 
 def charge_members(schedule: FeeSchedule) -> None:
-    """Charge the members who have no charge yet, once the year has begun. Idempotent."""
+    """Charge the active members who have no charge yet, once the year has begun. Idempotent."""
     if today() < schedule.starts_on:
         return
-    if new := list(uncharged(liable_members(schedule), schedule)):
+    if draft_default_charges(schedule):
         with transaction.atomic():
-            schedule = lock_schedule(schedule)
-            Charge.objects.bulk_create([new_charge(schedule, firm) for firm in new], ignore_conflicts=True)
-    for charge in schedule.charges.filter(months=0, merged_into=None, firm__in=liable_members(schedule)):
-        with transaction.atomic():  # admitted again after an admission was undone
-            set_months(charge, schedule.months_from(joined_on(charge.firm, schedule)), None)
+            Charge.objects.bulk_create(draft_default_charges(lock_schedule(schedule)), ignore_conflicts=True)
+    cancelled = schedule.charges.filter(months=0, merged_into=None).select_related("firm")
+    for charge in with_standing(cancelled, "firm__"):
+        if is_charged_by_default(charge.firm, schedule):  # admitted again after an admission was undone
+            with transaction.atomic():
+                set_months(charge, schedule.months_from(joined_on(charge.firm, schedule)), None)
 
 
 def charge_new_members() -> None:
@@ -122,19 +113,26 @@ def charge_new_members() -> None:
 
 def missing_charges(schedule: FeeSchedule) -> list[Charge]:
     """Unsaved charges for the firms that were members during the year and have none, such as those that have left."""
-    if today() < schedule.starts_on:
-        return []
-    firms = uncharged(chargeable_firms().filter(active_since__lte=schedule.ends_on), schedule)
-    return [new_charge(schedule, firm) for firm in firms.order_by("sort_text", "pk") if was_member(firm, schedule)]
+    return [] if today() < schedule.starts_on else draft_charges(schedule, chargeable_firms())
 
 
 @transaction.atomic
-def add_missing_charges(*, schedule: FeeSchedule, firms: Collection[int], by: User) -> list[Charge]:
-    """Save the ``missing_charges()`` of the firms with these IDs. Idempotent."""
-    charges = [charge for charge in missing_charges(lock_schedule(schedule)) if charge.firm_id in firms]
-    for charge in charges:
-        charge.save(force_insert=True)
-        record_change(charge, by=by, old="", new="recorded")
+def save_charges(*, charges: Sequence[Charge], by: User) -> None:
+    """Save drafts that ``by`` has seen."""
+    Charge.objects.bulk_create(charges)
+    record_changes(charges, by=by, old="", new="recorded")
+
+
+@transaction.atomic
+def add_missing_charges(*, schedule: FeeSchedule, shown: Mapping[int, int | None], by: User) -> list[Charge]:
+    """Save the ``missing_charges()`` of some firms. ``shown`` has their IDs with the amounts that were confirmed.
+
+    Idempotent. Raises ValidationError if an amount is now another.
+    """
+    charges = [charge for charge in missing_charges(lock_schedule(schedule)) if charge.firm_id in shown]
+    if any(charge.amount != shown[charge.firm_id] for charge in charges):
+        raise ValidationError(_("The amounts have changed, so nobody was charged. Check them and confirm again."))
+    save_charges(charges=charges, by=by)
     return charges
 
 

@@ -11,13 +11,12 @@ from django.utils.translation import gettext as _
 from accounts.models import User
 from accounts.registries.mistakes import Delete, delete_mistake, register
 from dues import notifications
+from dues.domain.liability import count_liable_months, is_charged_by_default, is_liable
 from dues.models import Charge, FeeSchedule
-from dues.services.charges import add_charge, joined_on, liable_members, set_months, was_member
+from dues.services.charges import add_charge, set_months
 from dues.services.payments import locked_account, may_waive
-from members.domain.past_standing import list_suspensions
 from members.models import Firm
 from persian.digits import localised
-from persian.jalali import today
 from persian.numbers import rial
 
 
@@ -33,7 +32,7 @@ def register_rules() -> None:
 def check_deletion(row: FeeSchedule | Charge, by: User) -> None:
     if isinstance(row, FeeSchedule):
         return
-    if liable_members(row.schedule).filter(pk=row.firm_id).exists():
+    if is_charged_by_default(row.firm, row.schedule):
         raise ValidationError(_("Every member of that year is charged. Change this member’s fee instead."))
     if not may_waive(row, by):
         raise ValidationError(_("You represent this member, so someone else must waive its dues."))
@@ -56,13 +55,12 @@ def delete_and_announce(row: FeeSchedule | Charge, *, why: str, by: User) -> Non
 def follow_membership(firm: Firm, by: User) -> None:
     """After a joining date was corrected or an admission undone. A typed fee stays while the firm is a member.
 
-    A charge for a year without membership is deleted. If it has entries its fee becomes 0, so that they stay.
+    A charge for a year that it does not owe is deleted. If it has entries its fee becomes 0, so that they stay.
     """
     for row in Charge.objects.filter(firm=firm, merged_into=None).order_by("pk"):
         account = locked_account(row)
         charge = account.subject
-        schedule = row.schedule
-        months = schedule.months_from(joined_on(firm, schedule)) if was_member(firm, schedule) else 0
+        months = count_liable_months(firm, row.schedule)
         if months == charge.months or (charge.months is None and firm.active_since):
             continue
         recalculate(row, months, by)
@@ -84,34 +82,31 @@ def recalculate(row: Charge, months: int, by: User) -> bool:
 def follow_departure(firm: Firm, by: User, first: dt.date, last: dt.date) -> Iterator[str]:
     """A member owes the year in which it leaves, so only a year that began between the two days can change."""
     for schedule in FeeSchedule.objects.filter(starts_on__range=(first, last)).order_by("year"):
-        yield from follow_year(firm, by, schedule, is_liable=was_member(firm, schedule))
+        yield from follow_year(firm, by, schedule)
 
 
 def follow_rejoining(firm: Firm, by: User, first: dt.date, last: dt.date) -> Iterator[str]:
     """A returning member pays as a new one does, so the years of both days can change too."""
     for schedule in schedules_between(first, last):
-        yield from follow_year(firm, by, schedule, is_liable=was_member(firm, schedule))
+        yield from follow_year(firm, by, schedule)
 
 
 def follow_suspension(firm: Firm, by: User, first: dt.date, last: dt.date) -> Iterator[str]:
     """As if it had been entered on its day: a member is not charged for a year until it is active in it."""
-    suspensions = list_suspensions(firm)
     for schedule in schedules_between(first, last):
-        is_suspended = any(one.covers(schedule.starts_on, min(schedule.ends_on, today())) for one in suspensions)
         is_charged = schedule.charges.filter(firm=firm, merged_into=None).exclude(months=0).exists()
-        is_liable = was_member(firm, schedule) and not is_suspended
-        if is_liable != is_charged:
-            yield from follow_year(firm, by, schedule, is_liable=is_liable)
+        if is_liable(firm, schedule) != is_charged:
+            yield from follow_year(firm, by, schedule)
 
 
 def schedules_between(first: dt.date, last: dt.date) -> QuerySet[FeeSchedule]:
     return FeeSchedule.objects.filter(starts_on__lte=last, ends_on__gte=first).order_by("year")
 
 
-def follow_year(firm: Firm, by: User, schedule: FeeSchedule, *, is_liable: bool) -> Iterator[str]:
+def follow_year(firm: Firm, by: User, schedule: FeeSchedule) -> Iterator[str]:
     """Add, recalculate or remove the firm's charge for one year, and say so."""
     charge = schedule.charges.filter(firm=firm, merged_into=None).first()
-    months = schedule.months_from(joined_on(firm, schedule)) if is_liable else 0
+    months = count_liable_months(firm, schedule)
     is_typed_fee = charge is not None and charge.months is None
     if months == (charge.months if charge else 0) or (months and is_typed_fee):
         return

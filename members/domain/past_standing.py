@@ -11,11 +11,15 @@ from members.models import Firm, FirmReview, MembershipGap
 
 Act = FirmReview.Act
 ENDS_SUSPENSION = (Act.RESUMED, Act.REJOINED, Act.APPROVED, Act.MERGED)
+SUSPENSION_ACTS = (Act.SUSPENDED, *ENDS_SUSPENSION)
 
 
 @dataclass
 class Suspension:
-    """``end``: the step that made the firm active again, by lifting the suspension or by readmitting it."""
+    """``start``: the step that suspended the firm, or its merge with a suspended record.
+
+    ``end``: the step that made it active again, by lifting the suspension, readmitting it or merging it.
+    """
 
     start: FirmReview
     end: FirmReview | None = None
@@ -29,14 +33,25 @@ class Suspension:
 
 
 def list_suspensions(firm: Firm) -> list[Suspension]:
-    """Return them in order. One query."""
+    """Return them in order. One query, unless the firm's reviews are prefetched."""
     found: list[Suspension] = []
-    for step in firm.reviews.filter(act__in=[Act.SUSPENDED, Act.RESUMED, Act.REJOINED]):
-        if step.act == Act.SUSPENDED:
+    for step in firm.reviews.all():
+        state = find_state_after(step)
+        is_open = bool(found) and found[-1].end is None
+        if step.act == Act.SUSPENDED or (state == Firm.State.SUSPENDED and not is_open):
             found.append(Suspension(step))
-        elif found and found[-1].end is None:
+        elif state == Firm.State.ACTIVE and is_open:
             found[-1].end = step
     return found
+
+
+def find_state_after(step: FirmReview) -> str:
+    """Empty for a step that neither begins nor ends a suspension."""
+    if step.act == Act.MERGED:
+        return str(step.reasons[0])
+    if step.act == Act.SUSPENDED:
+        return Firm.State.SUSPENDED
+    return Firm.State.ACTIVE if step.act in ENDS_SUSPENSION else ""
 
 
 def active_on(day: Any) -> Q:

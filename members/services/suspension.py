@@ -44,8 +44,9 @@ def resume_firm(*, firm: Firm, by: User, reason: str, lifted_on: dt.date | None 
 
 
 def find_last_suspension(firm: Firm) -> Suspension | None:
+    """None also for one that came with a merged record: it has no date of its own to correct."""
     suspensions = [] if firm.is_erased else list_suspensions(firm)
-    return suspensions[-1] if suspensions else None
+    return suspensions[-1] if suspensions and suspensions[-1].start.act == Act.SUSPENDED else None
 
 
 @transaction.atomic

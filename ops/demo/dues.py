@@ -37,6 +37,7 @@ def collect_dues(demo: Demo, year: ProgramYear) -> None:
         schedule.clean()
         schedule.save()
         services.put_fees_in_force(schedule=schedule, by=demo.user("staff"))
+        services.charge_members(schedule)
     own = demo.user("firm").representations.values("firm")
     for account in accounts_of(list(schedule.charges.exclude(firm__in=own).select_related("schedule", "firm"))):
         pay(demo, account)

@@ -48,12 +48,13 @@ class Refund(PaymentRow):
 
 @dataclass(eq=False)
 class Candidate:
-    """A payment that may be refunded: a ``transfer`` of the file, or else only a recorded entry."""
+    """A payment that may be refunded: a ``transfer`` of the file, or else only the recorded ``parts``."""
 
     payer: Any
     entry: Entry
     left: int
     transfer: Transfer | None = None
+    parts: list[Entry] = field(default_factory=list)
     refunds: list[Refund] = field(default_factory=list)
 
     @cached_property
@@ -135,14 +136,20 @@ class Refunds:
             left = sum(part.amount for part in parts) or transfer.entry.amount
             self.by_transfer[transfer] = Candidate(transfer.payer, transfer.entry, left, transfer)
         recorded = [
-            Candidate(payer, entry, entry.amount)
+            Candidate(payer, whole, whole.amount, parts=parts)
             for ledger, payer in self.payers.items()
-            for entry in ledger.entries
-            if entry not in in_file
+            for whole, parts in self.join_parts([entry for entry in ledger.entries if entry not in in_file])
         ]
         for candidate in sorted([*recorded, *self.by_transfer.values()], key=lambda one: one.entry.paid_on):
             self.candidates[self.ledgers[candidate.payer]].append(candidate)
             self.candidates[None].append(candidate)
+
+    def join_parts(self, entries: list[Entry]) -> list[tuple[Entry, list[Entry]]]:
+        """Each recorded payment as it is offered, with the entries that it consists of."""
+        return [(entry, [entry]) for entry in entries]
+
+    def hint_for(self, refund: Refund) -> str:
+        return _("Does this row refund a payment? That payment will then be imported without the refunded amount.")
 
     def offered_for(self, refund: Refund) -> list[Candidate]:
         if refund.transfer:
@@ -155,14 +162,13 @@ class Refunds:
         if not refunds:
             return
         self.collect(transfers)
-        hint = _("Does this row refund a payment? That payment will then be imported without the refunded amount.")
         for_all = _("All possible refunds that you leave unanswered")
         for refund in refunds:
             offered = {one.key: one for one in self.offered_for(refund)}
             if not offered:
                 continue
             choices = {NONE: _("None of them, or already deducted")} | {key: one.label for key, one in offered.items()}
-            if chosen := offered.get(refund.ask("refund", choices, hint, for_all=for_all)):
+            if chosen := offered.get(refund.ask("refund", choices, self.hint_for(refund), for_all=for_all)):
                 chosen.left -= refund.amount
                 chosen.refunds.append(refund)
         for transfer, candidate in self.by_transfer.items():
@@ -184,7 +190,7 @@ class Refunds:
         for candidate in (one for one in self.candidates[None] if one.refunds):
             transfer = candidate.transfer
             if transfer is None:
-                self.deduct_recorded(candidate, [candidate.entry], replacements)
+                self.deduct_recorded(candidate, candidate.parts, replacements)
             elif transfer.match:
                 self.deduct_recorded(candidate, list(transfer.match.parts), replacements)
             elif transfer in new:

@@ -34,6 +34,8 @@ def set_fee(page, year, **fees):
     page.click("main .menu summary")
     follow(page, "Set a yearly fee")
     submit(page, "Save", due_on=f"{year}/12/29", **fees)
+    page.get_by_label("Charge the active members").check()
+    submit(page, "Save")
 
 
 def open_dues(page):

@@ -31,6 +31,7 @@ def fees(year=None, **fields):
     schedule.clean()
     schedule.save()
     services.put_fees_in_force(schedule=schedule, by=None)
+    services.charge_members(schedule)
     return schedule
 
 

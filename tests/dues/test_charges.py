@@ -84,7 +84,7 @@ def test_former_members_are_charged_after_a_preview_and_never_reminded(firm, sta
     for one, year in [(earlier, 1402), (unticked, 1403), (firm, 1404)]:
         go_to(1, 20, year=year)
         open_page(staff, "admin:members_firm_standing", one.pk, "leave").form("reason").submit({"reason": "Asked"})
-    values = FEES | {"year": 1403, "due_on": "1403/04/31", "network": network().pk}
+    values = FEES | {"year": 1403, "due_on": "1403/04/31", "network": network().pk, "confirms_charges": "on"}
     assert "were not charged" in open_page(staff, "admin:dues_feeschedule_add").form("year").submit(values).text
 
     form = open_page(staff, "admin:dues_add_charges", year=1403).form("firm")

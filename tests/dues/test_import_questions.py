@@ -206,15 +206,6 @@ def test_refund_is_deducted_once(upload):
     assert not again.page.context["checked"].rows
 
 
-def test_refund_of_recorded_dues_is_left_out(upload):
-    written(upload(LIST + "مبلغ", ROW + "210"))
-
-    wizard = choose_payment(upload(LIST + "واریز|برداشت", ROW + "210|", ROW + "|10"))
-
-    assert "Row 4: This refund is left out" in wizard.items("warnings")[0]
-    assert not wizard.page.context["checked"].rows
-
-
 def test_column_of_years_is_asked_about(upload, case):
     for head in ("جهت", "توضیحات", "مورد"):
         with case(head=head):

@@ -21,6 +21,7 @@ from tests.dues import build_dues
 from tests.dues.conftest import signed_in
 from tests.members import build_firms
 from tests.support import build
+from tests.support.forms import submit_form
 from tests.support.papers import PDF
 from tests.trainings import build_trainings
 
@@ -62,7 +63,7 @@ def test_setting_the_fee_charges_each_member_by_size(treasurer, firm):
 
     assert treasurer.post(address, hidden | data | {"due_on": "1405/01/10"}).context["errors"]
     assert treasurer.post(address, hidden | data | {"year": "1430", "due_on": "1430/01/10"}).context["errors"]
-    assert treasurer.post(address, hidden | data).status_code == 302
+    submit_form(treasurer, address, data | {"confirms_charges": "on"}).accepted()
 
     fees = {row.firm_id: row.fee for row in Charge.objects.with_balance()}
     assert fees == {firm.pk: 2_000_000, large.pk: 8_000_000}

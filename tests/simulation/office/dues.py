@@ -159,7 +159,8 @@ class Dues(Office):
         fees["newcomers_pay"] = self.pick(["full", "months"])
         due_on = to_gregorian(year, self.pick([1, 3, 12]), 20)
         self.note(f"{year}: {fees}, due on {due_on}")
-        self.send(self.staff_page("admin:dues_feeschedule_add").form("due_on"), fees | {"year": year, "due_on": due_on})
+        values = fees | {"year": year, "due_on": due_on, "confirms_charges": "on"}
+        self.send(self.staff_page("admin:dues_feeschedule_add").form("due_on"), values)
         self.fees[year] = fees
         if year == self.year:
             self.charge_members()
@@ -180,7 +181,6 @@ class Dues(Office):
                 if account and account.months and rate_for(account.size) == size:
                     account.fee = fee * account.months // 12
         self.fees[self.year][size] = fee
-        self.charge_members()
 
     @action(weight=3)
     def pay(self):
