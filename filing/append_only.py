@@ -158,6 +158,43 @@ class AllowCorrections(ForbidUpdate):
             schema_editor.execute(statement)
 
 
+class AllowChange(ForbidUpdate):
+    """Migration operation: of a frozen row, one field may take another value.
+
+    PostgreSQL compares whole rows. SQLite's trigger must name the other columns, so repeat this operation after adding
+    one. Until then it refuses only an update that leaves the field as it is.
+    """
+
+    def __init__(self, model_name, *, field):
+        super().__init__(model_name)
+        self.field = field
+
+    def deconstruct(self):
+        return self.__class__.__qualname__, [self.model_name], {"field": self.field}
+
+    def describe(self):
+        return f"Allow changes of {self.model_name}.{self.field}"
+
+    def database_forwards(self, app_label, schema_editor, from_state, to_state):
+        options = to_state.apps.get_model(app_label, self.model_name)._meta
+        free = options.get_field(self.field).column
+        if schema_editor.connection.vendor == "sqlite":
+            others = [field.column for field in options.concrete_fields if field.column != free]
+            refused = [f"NEW.{free} IS OLD.{free}", *(f'NEW."{name}" IS NOT OLD."{name}"' for name in others)]
+        else:
+            others_differ = f"to_jsonb(NEW) - '{free}' <> to_jsonb(OLD) - '{free}'"
+            refused = [f"NEW.{free} IS NOT DISTINCT FROM OLD.{free}", others_differ]
+        self.replace(ForbidUpdate(self.model_name, when=" OR ".join(refused)), app_label, schema_editor, to_state)
+
+    def database_backwards(self, app_label, schema_editor, from_state, to_state):
+        self.replace(ForbidUpdate(self.model_name), app_label, schema_editor, to_state)
+
+    @staticmethod
+    def replace(trigger, app_label, schema_editor, state):
+        trigger.database_backwards(app_label, schema_editor, state, state)
+        trigger.database_forwards(app_label, schema_editor, state, state)
+
+
 def as_text(value, field, vendor):
     """SQL for a value as ``filing.corrections`` writes it."""
     is_day = isinstance(field, models.DateField) and vendor != "sqlite"

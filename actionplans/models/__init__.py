@@ -2,6 +2,7 @@
 
 from actionplans.models.baseline import Baseline, BaselineActivity, BaselineTarget, BaselineWords
 from actionplans.models.evidence import Evidence
+from actionplans.models.former_receipt import FormerReceipt
 from actionplans.models.funding import Funding, Payment, PaymentReversal
 from actionplans.models.indicator import Indicator
 from actionplans.models.leading import LeadReport, institutions_of

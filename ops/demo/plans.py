@@ -18,6 +18,7 @@ from ops.loading.council import Place
 from persian import jalali
 
 INSTALMENTS = {2: 20, 5: 25, 8: 25, 11: 25}  # percent of a commitment, by month
+RECEIPT = "receipt.txt"
 
 
 def drafting_day(demo: Demo, number: int) -> dt.date:
@@ -97,8 +98,10 @@ def funding_of(demo: Demo, year: ProgramYear, place: Place, row: dict[str, Any])
 
 
 def pay_budgets(demo: Demo, year: ProgramYear) -> None:
-    """Four instalments a commitment; a slow plan draws less of each."""
+    """Four instalments a commitment; a slow plan draws less of each. Five in six have a receipt."""
     fundings = list(Funding.objects.filter(plan__year=year, approved__isnull=False).select_related("plan__year"))
+    has_receipt = (demo.loading.folder / "evidence" / RECEIPT).is_file()
+    receipt = demo.loading.paper(demo.content, {"file": RECEIPT}) if has_receipt else None
     for number, (month, percent) in enumerate(INSTALMENTS.items(), 1):
         for funding in fundings:
             day = dates.day_in(year.year, month, pick(3, 22, funding.key, month))
@@ -110,5 +113,6 @@ def pay_budgets(demo: Demo, year: ProgramYear) -> None:
                         amount=funding.pledged * share // 100,
                         paid_on=day,
                         note=demo.text("instalment", number=number),
+                        file=None if pick(1, 6, funding.key, month, "receipt") == 1 else receipt,
                         by=demo.user("facilitator"),
                     )

@@ -132,6 +132,7 @@ def make_world(cast):
         "admin:actionplans_funding_propose pk": Decision.objects.filter(state="proposed").latest("pk").pk,
         "admin:actionplans_funding_withdraw pk": funding.pk,
         "admin:actionplans_payment_reverse pk": payment.pk,
+        "admin:actionplans_payment_receipt pk": payment.pk,
         "admin:auth_user_password_change id": cast["firm_a"].pk,
         "reports:section_detail order": 1,
         "filing:image pk": home_picture().pk,

@@ -10,6 +10,7 @@ from actionplans.models import (
     BaselineTarget,
     BaselineWords,
     Evidence,
+    FormerReceipt,
     Funding,
     Indicator,
     IndicatorReading,
@@ -85,6 +86,9 @@ def remove_money(plans):
     """Commitments to sample plans with their payments and reversals. Gives the ids of the receipts."""
     payments = Payment.objects.filter(funding__plan__in=plans)
     file_ids = set(payments.filter(file__isnull=False).values_list("file_id", flat=True))
+    former = FormerReceipt.objects.filter(payment__in=payments)
+    file_ids.update(former.exclude(file=None).values_list("file_id", flat=True))
+    former.erase_sample()
     PaymentReversal.objects.filter(payment__in=payments).erase_sample()
     payments.erase_sample()
     delete_with_history(Funding.objects.filter(plan__in=plans))

@@ -1,0 +1,1 @@
+"""The list of payments, with its filters, export and receipts."""
