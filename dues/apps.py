@@ -32,7 +32,7 @@ class DuesConfig(AppConfig):
         clock.register(gettext_noop("publish dues totals"), services.publish_payments)
         clock.register(notifications.REMINDER_JOB, notifications.send_reminders)
         waiting.register(45, panels.waiting_items, is_cacheable=True)
-        registry.figures.register(60, panels.member_figure)
+        registry.figures.register(5, panels.member_figure)
         registry.actions.register(60, panels.member_action)
         registry.timeline.register(60, panels.member_timeline)
         firms_on_start.register(12, amounts_owed)

@@ -31,7 +31,10 @@ def left_to_colleagues(user: AnyUser | None) -> Any:
 
 class VisitQuerySet(models.QuerySet["Visit"]):
     def visible_to(self, user: AnyUser) -> VisitQuerySet:
-        """Staff only. On a firm that they represent: at most their own visits, where no colleague can make them."""
+        """Staff only; a firm sees just the days, in ``reach.domain.activities``.
+
+        On a firm that they represent: at most their own visits, where no colleague can make them.
+        """
         if not user.has_perm("reach.view_visit"):
             return self.none()
         by_others = Q(firm__in=Firm.objects.of(user).values("pk")) & ~Q(visited_by=user.pk)

@@ -24,7 +24,6 @@ from persian.jalali import today
 from persian.numbers import number, rial
 from trainings.forms.fee_change import FeeChangeForm
 
-
 CONFIRMS_CHARGES = "confirms_charges"
 
 

@@ -108,7 +108,7 @@ def facts(firm, documents):
             }
             for document in documents
         ],
-        "reviews": rows(firm.reviews, "round", "act", "message", "at"),
+        "reviews": rows(firm.reviews, "round", "act", "message", "at", "effective_on"),
         "changes": rows(firm.changes, "before", "after", "reason", "state", "asked_at", "decided_at", "message"),
         "returns": rows(firm.returns, "year__year", *RETURN),
         "gaps_in_membership": rows(firm.gaps, "left_on", "rejoined_on"),

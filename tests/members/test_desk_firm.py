@@ -170,5 +170,5 @@ def test_the_overview_costs_the_same_whatever_happened_before(
     client.force_login(firm_a)
     client.get(account_url(firm))
 
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(7):
         client.get(account_url(firm))

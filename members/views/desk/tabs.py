@@ -1,5 +1,8 @@
 """The Activity and Profile tabs of a firm's account."""
 
+from operator import attrgetter
+from typing import Any
+
 from django.http import HttpRequest, HttpResponse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -11,10 +14,13 @@ from accounts.views.account.views import second_factors
 from members.domain.consents import has_chosen
 from members.hooks.start import at_desk
 from members.models import Enquiry, Firm, FirmChange
+from members.registries.activities import firm_activities
 from members.registries.panels import desk_panels
 from members.views.desk.views import own_firm, show
 from persian.numbers import number
 from persian.pairs import in_language
+
+LATEST = 8  # activities above the other cards
 
 
 @require_safe
@@ -23,14 +29,22 @@ def activity(request: HttpRequest, firm: Firm) -> HttpResponse:
     panels = desk_panels.of(firm, request.user)
     shown = [panel for panel in panels if panel.get("key") == request.GET.get("show", "")]
     cards = []
+    history = {}
     if not shown:
+        history = describe_history(request, firm)
         shown = [panel for panel in panels if "row" not in panel]
         business = [panel["row"] for panel in panels if panel.get("is_business")]
         others = [panel["row"] for panel in panels if "row" in panel and not panel.get("is_business")]
         others += [Offer(title=page.title, url=page.url, icon="government") for page in own_pages_for(request.user)]
         cards = [(_("Business"), [messages_row(firm), *business]), (_("In the cluster"), others)]
-    response: HttpResponse = show(request, firm, "activity", cards=cards, panels=shown)
+    response: HttpResponse = show(request, firm, "activity", cards=cards, panels=shown, history=history)
     return response
+
+
+def describe_history(request: HttpRequest, firm: Firm) -> dict[str, Any]:
+    found = [one for rows in firm_activities.of(firm, request.user) for one in rows]
+    found.sort(key=attrgetter("day"), reverse=True)
+    return {"rows": found if "all" in request.GET else found[:LATEST], "count": len(found)}
 
 
 def messages_row(firm: Firm) -> Offer:

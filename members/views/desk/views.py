@@ -9,6 +9,7 @@ from django.db.models import Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
@@ -22,6 +23,7 @@ from members.domain.differences import diff_rows
 from members.domain.superseded import find_successor
 from members.models import Capability, Firm, FirmChange, FirmReview
 from members.services import answers, changes, leaving, profile, rejoining
+from members.services.milestones import list_milestones
 from members.views.desk.forms import AnswerForm, ChangeForm, LeaveForm, MessageForm, ProfileForm, ReviewedNowForm
 
 
@@ -133,6 +135,9 @@ def desk_firm(request, firm):
 def overview(request, firm, *, status=200, form=None):
     """The firm's state, what is asked, and its history as it was told."""
     steps = list(firm.reviews.all())
+    days = {milestone.step: milestone.day for milestone in list_milestones(firm)}
+    for step in steps:
+        step.other_day = days[step] if step in days and days[step] != localdate(step.at) else None
     if form is None and firm.state == Firm.State.MORE_INFORMATION:
         form = AnswerForm(by=request.user)
     if form is None and firm.state in (Firm.State.REJECTED, Firm.State.LEFT):
