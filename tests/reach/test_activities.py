@@ -37,7 +37,8 @@ def test_own_activities_by_date(firm, person):
     build_reach.gathering([firm], 2, came=3, title="Round table")
     build_reach.gathering([firm], 2, came=0, title="Not attended")
     bought = {"unit": "box", "to_network": network(), "last_day": ago(9), "bought": "A4", "bought_on": ago(6)}
-    Notice.objects.create(title="Paper", text="Orders", by=person, **bought).replies.create(firm=firm, amount=5)
+    purchase = Notice.objects.create(title="Paper", text="Orders", by=person, **bought)
+    purchase.replies.create(firm=firm, is_coming=True, amount=5)
     build_reach.joint_action([firm, other], 5, title="Shared stand")
     build_reach.joint_action([other], 0, title="Without us")
     course = build_trainings.course(title="Pricing", state="closed", starts_on=ago(8), ends_on=ago(4))
