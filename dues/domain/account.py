@@ -1,4 +1,4 @@
-"""What a firm owes, as its account and its page in the admin show it: dues, and the course fees of the people it enrolled."""
+"""What a firm owes, for its account and for the admin: dues, and the course fees of the people it enrolled."""
 
 from dataclasses import dataclass
 from itertools import groupby

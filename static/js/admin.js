@@ -9,9 +9,14 @@
       if (!menu.contains(except)) menu.open = false;
     }
   };
-  document.addEventListener("click", ({target}) => closeMenus(target));
-  document.addEventListener("keydown", ({key, target}) => {
-    if (key !== "Escape") return;
+  // A date field in a menu opens its calendar outside it.
+  const isInPicker = event => event.composedPath().some(node => node.matches?.("dialog.picker"));
+  document.addEventListener("click", event => {
+    if (!isInPicker(event)) closeMenus(event.target);
+  });
+  document.addEventListener("keydown", event => {
+    const {key, target} = event;
+    if (key !== "Escape" || isInPicker(event)) return;
     target.closest?.("details.menu[open]")?.querySelector("summary").focus();
     closeMenus(null);
   });

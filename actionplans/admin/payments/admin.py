@@ -64,7 +64,7 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
     )  # fmt: skip
     list_columns = ("paid_for", "shown_amount", "shown_day", "shown_state", "receipt")
     list_details = ("payer", "kind")
-    list_phone = ("shown_amount", "shown_day", "shown_state", "receipt")
+    list_phone = ("shown_amount", "shown_state")
     list_numbers = ("shown_amount",)
     list_filter = (
         program_year_filter("funding__plan__year"),
@@ -111,7 +111,7 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
         return format_html("{}: <bdi>{}</bdi>", _("reversed"), payment.reversal.reason)
 
     def get_queryset(self, request: HttpRequest) -> Any:
-        return super().get_queryset(request).visible_to(request.user)
+        return Payment.objects.visible_to(request.user).order_by(*self.ordering)
 
     def get_search_results(self, request: HttpRequest, queryset: Any, search_term: str) -> tuple[Any, bool]:
         """An amount or a day, typed as in the payment form, adds to what the words find."""
@@ -123,7 +123,7 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
         with suppress(ValueError):
             matches |= Q(paid_on=parse_any_day(typed))
         with suppress(ValidationError):
-            matches |= Q(pk__in=Payment.objects.of_amount(RialField().clean(typed)).order_by().values("pk"))
+            matches |= Q(pk__in=queryset.of_amount(RialField().clean(typed)).order_by().values("pk"))
         return queryset.filter(matches), False
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:

@@ -39,7 +39,8 @@ class AddReceiptForm(UploadForm):
         super().__init__(data, files, by=by)
         self.payment = payment
         if companions := list_companions(payment):
-            self.fields["also"].choices = [(row.pk, f"{row.funding.plan}: {rial(row.amount)}") for row in companions]
+            field: Any = self.fields["also"]
+            field.choices = [(row.pk, f"{row.funding.plan}: {rial(row.amount)}") for row in companions]
         else:
             del self.fields["also"]
 
@@ -72,8 +73,7 @@ class ReplaceReceiptForm(UploadForm):
 
     def save(self) -> None:
         # If it is refused, the page comes back with the receipt that the payment has now.
-        self.data = self.data.copy()
-        self.data["shown"] = self.initial["shown"]
+        self.data = dict(self.data.items()) | {"shown": self.initial["shown"]}
         facts = {name: self.cleaned_data[name] for name in ("shown", "reason", "is_wrong_upload")}
         replace_receipt(payment=self.payment, file=self.kept_file, by=self.by, **facts)
 
@@ -102,7 +102,7 @@ def change_receipt(request: HttpRequest, pk: int) -> HttpResponse:
     is_replacing = "shown" in request.POST if request.method == "POST" else payment.file_id is not None
     consequences = [_("Only people who can view payments can open a receipt.")]
     if is_replacing:
-        consequences.append(_("They can still open the earlier file, and read your reason."))
+        consequences.append(_("They will see your reason, and the earlier file unless you delete it."))
     return confirm_step(
         request,
         model=Payment,
