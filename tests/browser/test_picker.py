@@ -208,3 +208,15 @@ def test_where_there_are_no_dialogs_the_field_works_alone(visit, client, person_
 
     assert browser.page.locator("#id_held_on").is_visible()
     assert browser.page.locator(".day-input__open").count() == 0
+
+
+def test_picking_keeps_a_filter_open(form):
+    build.payment(build.funding(approved=1_000_000))
+    page = form("en", "/admin/actionplans/payment/?paid_from=2024-03-20")
+    page.click(".period summary")
+    page.click("#id_paid_from + button")
+
+    page.locator("dialog.picker td").nth(12).click()
+
+    assert page.input_value("#id_paid_from") != "2024-03-20"
+    assert page.locator("#id_paid_until").is_visible()

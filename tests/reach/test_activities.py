@@ -13,6 +13,7 @@ from tests.members import build_firms
 from tests.reach import build_reach
 from tests.reach.build_reach import ago
 from tests.trainings import build_trainings
+from trainings.models import Course
 
 pytestmark = pytest.mark.usefixtures("english")
 
@@ -41,7 +42,8 @@ def test_own_activities_by_date(firm, person):
     purchase.replies.create(firm=firm, is_coming=True, amount=5)
     build_reach.joint_action([firm, other], 5, title="Shared stand")
     build_reach.joint_action([other], 0, title="Without us")
-    course = build_trainings.course(title="Pricing", state="closed", starts_on=ago(8), ends_on=ago(4))
+    course = build_trainings.course(title="Pricing", state="closed")
+    Course.objects.update(starts_on=ago(8), ends_on=ago(4))
     build_trainings.enrolment(course, firm=firm, state="completed")
     build_trainings.enrolment(course, firm=other, state="completed")
 
