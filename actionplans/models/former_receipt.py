@@ -16,7 +16,8 @@ from persian.fields import NormalisedCharField, optional_link, required_link, us
 class FormerReceiptQuerySet(AppendOnlyQuerySet):
     def visible_to(self, user: AnyUser) -> Any:
         """Those who may open the payment's present receipt."""
-        return self.filter(payment__in=Payment.objects.all().with_file_for(user))
+        payments: Any = Payment.objects
+        return self.filter(payment__in=payments.with_file_for(user))
 
 
 class FormerReceipt(models.Model):
