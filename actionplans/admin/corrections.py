@@ -72,7 +72,8 @@ def withdraw_report(request: HttpRequest, object_id: int, model: Any) -> HttpRes
         consequences=[
             _("It will count nowhere and await no correction. You can record it again."),
             *(comes_back % {"figure": show_figure(old)} for old in find_uncovered([row])[-1:]),
-            _("It stays in the public history with your reason. Final annual reports do not change."),
+            _("Its figure and date stay in the public history with your reason, but not its texts and files."),
+            _("Final annual reports do not change."),
         ],
         form_class=PublicReasonForm,
         check=partial(returns.require_withdrawable, row),

@@ -141,6 +141,10 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
     def importer(self, request):
         return readings_importer(request.user)
 
+    def import_addresses(self):
+        """The wizard's context, with the template that gives the preview its boxes."""
+        return super().import_addresses() | {"editor": "admin/actionplans/import_readings_rows.html"}
+
     def blank_sheet(self):
         return blank_readings()
 

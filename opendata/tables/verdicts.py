@@ -30,10 +30,10 @@ UNJUDGED = {
 
 
 def with_verdict(rows: Any) -> Any:
-    """Add ``replaced`` and ``verdict``. A replaced row counts as returned, so that no program adds it up."""
+    """Add ``replaced``, ``is_retracted`` and ``verdict``. A replaced row counts as returned, so none adds it up."""
     latest = Verification.objects.filter(**{rows.verification_field: OuterRef("pk")}).order_by("-pk")
     unjudged = Case(When(rows.correction_exists(), then=Value(Verification.Verdict.RETURNED)), default=Value(WAITING))
-    return rows.annotate(
+    return rows.with_retracted().annotate(
         replaced=rows.replaced_condition(), verdict=Coalesce(Subquery(latest.values("verdict")[:1]), unjudged)
     )
 

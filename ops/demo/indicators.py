@@ -97,7 +97,7 @@ def read_indicator(demo: Demo, indicator: Indicator, day: dt.date) -> IndicatorR
     if value is None:
         return None
     note = demo.text(f"count: {key}") if key else ""
-    reading = services.record_reading(indicator=indicator, as_of=day, value=value, note=note, by=by)
+    reading = services.record_reading(indicator=indicator, as_of=day, value=value, note=note, by=by, typos=())
     return reading
 
 

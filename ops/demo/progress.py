@@ -85,7 +85,7 @@ def report_plan(demo: Demo, plan: ActionPlan, day: dt.date, reported: Reported) 
         if (pace == BEHIND and percent < 100) or (day == plan.year.end and percent < 90):
             trouble = trouble_of(demo, content)
         note = next_note(demo, content["activity"][activity.number - 1], percent, len(reported[activity.pk]))
-        facts = {"narrative": note, "files": evidence, "by": demo.user("facilitator")}
+        facts = {"narrative": note, "files": evidence, "typos": (), "by": demo.user("facilitator")}
         entries.append(
             services.record_entry(activity=activity, as_of=day, percent=Decimal(percent), **facts, **trouble)
         )

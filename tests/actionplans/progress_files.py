@@ -42,6 +42,11 @@ def boxes(page, purpose):
     return page.tree.xpath(f"//*[starts-with(@name, 'edit-{purpose}-')]/@name")
 
 
+def real_falls(page):
+    """Say of each figure that is worse than an unverified one that the work fell back."""
+    return dict.fromkeys(boxes(page, "fall"), "real")
+
+
 def tick_all(page):
     return dict.fromkeys(boxes(page, "tick"), "on")
 

@@ -12,7 +12,7 @@ from filing.models import ImportBatch
 from spreadsheets.reading.sheets import SKIP
 from tests.actionplans import build_plans
 from tests.actionplans.lead_files import HEAD_ROW, as_file, build_year, collect, download, file_lines, filled
-from tests.actionplans.progress_files import answer, boxes, confirm, import_url, press_import, undo
+from tests.actionplans.progress_files import answer, boxes, confirm, import_url, press_import, real_falls, undo
 from tests.simulation.browser import Browser
 from tests.support import build
 
@@ -83,7 +83,7 @@ def test_two_open_previews_import_once(send):
 def test_typed_reason_is_not_asked_again(send, survey):
     build.entry(survey, 50, as_of=MORDAD)
     page = send()
-    confirm(page, {boxes(page, "fall_reason")[0]: "Recounted"})
+    confirm(page, real_falls(page) | {boxes(page, "fall_reason")[0]: "Recounted"})
     assert boxes(send(), "tick") == []
 
 

@@ -13,6 +13,7 @@ from tests.actionplans.progress_files import (
     boxes,
     confirm,
     press_import,
+    real_falls,
     tick_all,
 )
 from tests.simulation.browser import Browser
@@ -104,7 +105,7 @@ def test_all_answers_go_with_one_click(clerk, union, survey):
     build.entry(survey, 50, as_of=MORDAD)
     page = collect(clerk, filled(clerk, union, month=5, Survey=[40], Fair=[None, "", "No money"]))
     answers = {"month": "collected", "fall_reason": "Recounted", "figure": "۱۵", "obstacle": "No budget"}
-    confirm(page, {boxes(page, purpose)[0]: value for purpose, value in answers.items()})
+    confirm(page, real_falls(page) | {boxes(page, purpose)[0]: value for purpose, value in answers.items()})
     rows = ProgressEntry.objects.filter(as_of=DAY).order_by("pk").values_list("percent", "fall_reason", "obstacle")
     assert list(rows) == [(40, "Recounted", ""), (15, "", "No budget")]
 
@@ -128,7 +129,7 @@ def test_text_can_take_the_last_figure(clerk, union, survey):
     [("", None, "no figure"), ("140", None, "between 0 and 100"), ("40", "on", "not both"), ("10", None, "decreased")],
 )
 def test_refusal_keeps_what_was_typed(clerk, union, survey, figure, same, error):
-    build.entry(survey, 30, as_of=MORDAD)
+    build.entry(survey, 30, as_of=MORDAD, verified=30)
     page = collect(clerk, filled(clerk, union, Survey=[None, "Call 09161234567"]))
     typed = {boxes(page, "figure")[0]: figure, boxes(page, "narrative")[0]: "Asked firms"}
     page = press_import(page, typed | {boxes(page, "same")[0]: same})
@@ -148,6 +149,7 @@ def test_each_decrease_has_its_reason(clerk, union, plan):
     for activity in plan.activities.all():
         build.entry(activity, 50, as_of=MORDAD)
     page = collect(clerk, filled(clerk, union, Survey=[40], Fair=[20]))
+    page = answer(page, real_falls(page))
     assert page.text.count("progress decreases without a reason") == 2
     first, second = boxes(page, "fall_reason")
     confirm(press_import(page, {first: "Recounted"}), {second: "Hall lost"})

@@ -21,6 +21,7 @@ from tests.actionplans.progress_files import (
     boxes,
     confirm,
     import_url,
+    real_falls,
     review_url,
     send,
     tick_all,
@@ -255,7 +256,7 @@ def test_decrease_needs_a_reason(clerk, survey, case):
             build.entry(survey, percent, as_of=DAY + dt.timedelta(days))
             page = upload(clerk, ROWS)
             assert fall in page.text
-            confirm(page, {boxes(page, "fall_reason")[0]: "Recounted"})
+            confirm(page, real_falls(page) | {boxes(page, "fall_reason")[0]: "Recounted"})
             assert survey.entries.get(as_of=DAY).fall_reason == "Recounted"
 
 
@@ -269,7 +270,7 @@ def test_work_not_in_force_is_skipped(clerk, plan, staff):
 def test_service_checks_again(batch, survey, plan, staff):
     def record(percent, activity=survey, day=DAY):
         entries = [ProgressEntry(activity=activity, percent=percent)]
-        return services.record_entries(year=plan.year, as_of=day, entries=entries, by=staff)
+        return services.record_entries(year=plan.year, as_of=day, entries=entries, by=staff, typos={activity.pk: []})
 
     assert record(40) == []
     with pytest.raises(ValidationError, match="decreased"):

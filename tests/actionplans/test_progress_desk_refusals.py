@@ -101,7 +101,7 @@ def test_more_than_ten_points_behind_the_plan_needs_obstacle_and_action(client, 
 
 def test_a_fall_asks_why_in_its_row(client, facilitator):
     _plan, (activity,) = approved_plan()
-    before = build.entry(activity, Decimal("60"), as_of=build.APPROVAL_DAY)
+    before = build.entry(activity, Decimal("60"), as_of=build.APPROVAL_DAY, verified=60)
     client.force_login(facilitator)
 
     response = save(client, row(activity, "55", before.pk))

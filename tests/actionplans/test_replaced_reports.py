@@ -111,7 +111,7 @@ def test_fall_from_an_earlier_day_needs_a_reason(report):
     report(60, DAY - MONTH)
     report(85)
     with pytest.raises(ValidationError, match="decreased"):
-        report(58)
+        report(58, typos=[])
 
 
 def test_replaced_report_is_no_neighbour(report):
@@ -123,8 +123,8 @@ def test_replaced_report_is_no_neighbour(report):
 @pytest.mark.parametrize(("percent", "reason"), [(55, "Recount"), (65, "")])
 def test_fall_reason_is_inherited_while_needed(report, percent, reason):
     report(60, DAY - MONTH)
-    report(50, fall_reason="Recount")
-    assert report(percent).fall_reason == reason
+    report(50, fall_reason="Recount", typos=[])
+    assert report(percent, typos=[]).fall_reason == reason
 
 
 def test_verified_report_is_not_replaced(typo, report, supervisor):

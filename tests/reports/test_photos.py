@@ -103,6 +103,13 @@ def test_the_three_newest_verified_pictures_are_shown_once_each(desk, plan):
     assert [photo["alt"] for photo in photos(PLAN)] == ["Photo: navy", "Photo: blue", "Photo: green"]
 
 
+def test_stored_caption_shows_no_private_number(desk, plan):
+    save(desk, picture(plan), is_photo="on")
+    Evidence.objects.update(caption="Call 09165550177")
+
+    assert [photo["alt"] for photo in photos(PLAN)] == ["Photo: Call […]"]
+
+
 def test_only_a_public_image_can_be_a_photo(desk, plan):
     document = build_findings.entry(plan).evidence.get()
 

@@ -107,6 +107,7 @@ class Preview:
         """Django refuses a larger form as a whole, and everything typed into it would be lost."""
         boxes = [box for offer in self.offers for box in (*offer.checkboxes, *offer.texts, offer.typed) if box]
         fields = len(boxes) + len(self.questions) + FIELDS_OF_A_WORD * len(self.percentages.words) + OTHER_FIELDS
+        fields += sum(offer.question.field_count for offer in self.offers if offer.question)
         size = len(urlencode([(box.name, box.value) for box in boxes]))
         has_room = size * 2 <= settings.DATA_UPLOAD_MAX_MEMORY_SIZE  # the files' cells travel with the form too
         return has_room and fields <= settings.DATA_UPLOAD_MAX_NUMBER_FIELDS

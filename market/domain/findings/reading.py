@@ -9,6 +9,7 @@ from actionplans.models import Evidence, Verification
 from council.models import Statement
 from filing.withholding import Withheld
 from market.models import Finding
+from persian.private_numbers import mask_private_numbers
 
 SHOWN = 6  # of each quadrant on the board
 QUADRANTS = [Finding.Kind.STRENGTH, Finding.Kind.WEAKNESS, Finding.Kind.OPPORTUNITY, Finding.Kind.THREAT]
@@ -92,9 +93,16 @@ def read_proof(finding, user):
     if report is None:
         return [], [], set()
     which = {"entry": finding.closing_entry_id} if finding.closing_entry_id else {"reading": finding.closing_reading_id}
+    withheld = Withheld(user)
     evidence = Evidence.objects.filter(**which)
+    if not withheld.reads_all:
+        evidence = evidence.not_retracted()
+    files = list(evidence.select_related("file").order_by("pk"))
+    for row in files:
+        if row.public_caption:
+            row.caption = mask_private_numbers(row.caption)
     return (
-        Withheld(user).mask(report.verifications.order_by("-pk")),
-        list(evidence.select_related("file").order_by("pk")),
+        withheld.mask(report.verifications.order_by("-pk")),
+        files,
         set(Evidence.objects.visible_to(user).filter(**which).values_list("pk", flat=True)),
     )

@@ -2,6 +2,7 @@
 
 import datetime as dt
 import io
+from functools import partial
 from importlib import import_module
 
 import pytest
@@ -13,6 +14,7 @@ from django.utils import timezone
 
 from actionplans.hooks.public_content import REPORT
 from actionplans.services.progress import describe_evidence
+from actionplans.services.returns import withdraw_report
 from editions.models import StaticCopy
 from editions.services.static_copy import jobs
 from editions.services.static_copy.crawler import Summary
@@ -164,10 +166,11 @@ def test_withholding_withdraws_the_zip_and_asks_for_a_new_one(desk, facilitator,
 
 
 @pytest.mark.usefixtures("quick")
-def test_upgrade_outdates_earlier_copies(desk, facilitator):
+@pytest.mark.parametrize("name", ["0011_recall_static_copies", "0012_recall_copies_of_retracted_reports"])
+def test_upgrade_outdates_earlier_copies(desk, facilitator, name):
     job = make(facilitator)
 
-    import_module("editions.migrations.0011_recall_static_copies").recall_copies(apps, None)
+    import_module(f"editions.migrations.{name}").recall_copies(apps, None)
 
     assert download(desk, job) is None
     assert REQUEST in desk.get("/en/admin/").text
@@ -318,8 +321,11 @@ def test_deleted_news_outdates_it_if_public(desk, facilitator, is_published):
 
 
 @pytest.mark.usefixtures("quick")
-@pytest.mark.parametrize(("change", "is_outdated"), [({"remove_photo": "on"}, True), ({"title": "خبر دیگر"}, False)])
-def test_removed_photo_outdates_the_copy(desk, facilitator, change, is_outdated):
+@pytest.mark.parametrize(
+    ("change", "is_outdated"),
+    [({"remove_photo": "on"}, True), ({"text": "متن دیگر"}, True), ({"photo_description": "غرفه"}, True), ({}, False)],
+)
+def test_edited_news_outdates_the_copy(desk, facilitator, change, is_outdated):
     photo = StoredFile.objects.create(sha256="a" * 64, name="a.png", content_type="image/png", size=9)
     item = NewsItem.objects.create(title="خبر", text="متن", is_published=True, photo=photo, photo_description="عکس")
     job = make(facilitator)
@@ -327,6 +333,47 @@ def test_removed_photo_outdates_the_copy(desk, facilitator, change, is_outdated)
     submit_form(desk, news_page(item), change)
 
     assert (download(desk, job) is None) == is_outdated
+
+
+@pytest.mark.usefixtures("quick")
+def test_edited_draft_leaves_the_copy(desk, facilitator):
+    item = NewsItem.objects.create(title="خبر", text="متن")
+    job = make(facilitator)
+
+    submit_form(desk, news_page(item), {"text": "متن دیگر"})
+
+    assert download(desk, job)
+
+
+@pytest.fixture(params=["report", "reading"])
+def record(request):
+    if request.param == "report":
+        return partial(build.entry, build.activity())
+    return partial(build.reading, build.indicator())
+
+
+@pytest.mark.usefixtures("quick")
+@pytest.mark.parametrize("is_copied", [True, False])
+@pytest.mark.parametrize("step", ["withdrawn", "replaced"])
+def test_report_taken_back_outdates_the_copy(desk, facilitator, record, step, is_copied):
+    copied = record(10, as_of=dt.date(2024, 8, 21))
+    job = make(facilitator)
+    row = copied if is_copied else record(20)
+
+    if step == "withdrawn":
+        withdraw_report(row=row, reason="Wrong row", by=facilitator)
+    else:
+        record(30, as_of=row.as_of)
+
+    assert (download(desk, job) is None) == is_copied
+
+
+@pytest.mark.usefixtures("quick")
+def test_new_copy_covers_what_was_taken_back(desk, facilitator, record):
+    record(10)
+    record(20)
+    withdraw_report(row=record(30), reason="Wrong row", by=facilitator)
+    assert download(desk, make(facilitator))
 
 
 @pytest.mark.usefixtures("quick")

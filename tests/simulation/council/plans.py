@@ -217,10 +217,10 @@ class PlanActions:
         for activity in self.some(plan.activities.in_newest_baseline(), 2):
             percent = Decimal(self.pick([10, 35, 60, 85, 100, 100]))
             services.record_entry(
-                activity=activity, as_of=day, percent=percent, by=by, narrative="Done", fall_reason="Recount"
+                activity=activity, as_of=day, percent=percent, by=by, narrative="Done", fall_reason="Recount", typos=()
             )
         value = Decimal(self.random.randint(10, 2500)) / 10
-        services.record_reading(indicator=self.pick(plan.indicators.current()), as_of=day, value=value, by=by)
+        services.record_reading(indicator=self.pick(plan.indicators.current()), as_of=day, value=value, by=by, typos=())
 
     @action(weight=4)
     def verify(self):

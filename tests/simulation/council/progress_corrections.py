@@ -25,19 +25,37 @@ def awaits_correction(report, others):
     )
 
 
+def is_taken_back_everywhere(report):
+    """Whether it was withdrawn or replaced, and so was every report that inherited its words."""
+    copies = [report, *REPORT.repeats(report), *ProgressEntry.objects.filter(narrative__contains=report.narrative)]
+    return all(is_outdated(copy) or copy.verifications.filter(is_undo=True).exists() for copy in copies)
+
+
 class ProgressCorrections:
     @action(weight=2)
     def correct_typo(self):
         """The supervisor may return the correction at once. The first figure comes back only if she says so."""
         first = self.pick(ProgressEntry.objects.waiting().filter(activity__plan__state="running"))
         choice = self.pick([None, "withdraw", "restore"])
-        facts = {"activity": first.activity, "as_of": first.as_of, "fall_reason": "Recount"}
+        facts = {"activity": first.activity, "as_of": first.as_of, "fall_reason": "Recount", "typos": ()}
         correction = services.record_entry(**facts, percent=self.pick([15, 58]), by=self.facilitator)
         assert correction.narrative == ("" if REPORT.withholding(first) else first.narrative)
         if choice:
             services.return_entry(entry=correction, by=self.supervisor, reason="No evidence", earlier=Earlier(choice))
         assert ProgressEntry.objects.waiting().contains(first) == (choice == "restore")
         self.reach("replaced report")
+
+    @action(weight=1)
+    def correct_earlier_typo(self):
+        """On a later day. Whatever becomes of the correction, the typo does not count again."""
+        typo = self.pick(ProgressEntry.objects.waiting().filter(activity__plan__state="running", percent__gt=1))
+        day = self.reporting_day(typo.plan)
+        self.require(typo.as_of < day)
+        facts = {"activity": typo.activity, "as_of": day, "fall_reason": "Recount", "typos": [typo.pk]}
+        correction = services.record_entry(**facts, percent=1, by=self.facilitator)
+        if self.chance(0.5):
+            services.return_entry(entry=correction, by=self.supervisor, reason="No evidence", earlier=Earlier.RESTORE)
+        assert not ProgressEntry.objects.counting().contains(typo)
 
     @invariant(every=5)
     def only_the_newest_of_a_day_waits(self):
@@ -78,7 +96,7 @@ class ProgressCorrections:
             texts = dict.fromkeys(REPORT.texts, self.unique("Private"))
             content, row = (
                 REPORT,
-                services.record_entry(activity=activity, as_of=day, percent=5, by=self.facilitator, **texts),
+                services.record_entry(activity=activity, as_of=day, percent=5, by=self.facilitator, typos=(), **texts),
             )
         else:
             facts = {"year": plan.year, "visited_on": day, "plans": [plan], "findings": self.unique("Private")}
@@ -109,7 +127,8 @@ class ProgressCorrections:
     @invariant(every=15)
     def withheld_words_are_not_public(self):
         for content, row, plan in self.private_words()[-2:]:
-            if content.withholding(row):
+            is_taken_back = content is REPORT and is_taken_back_everywhere(row)
+            if content.withholding(row) or is_taken_back:
                 year = f"/en/progress/{plan.year.year}/"
                 page = f"{year}plans/{plan.number}/"
                 for url in (year, page, f"{page}history/", f"/api/v1/entries?plan={plan.key}"):

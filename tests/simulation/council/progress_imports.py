@@ -19,7 +19,7 @@ class ProgressImports:
         sent = (self.browser(self.facilitator), rows, self.reporting_day(plan), plan.year.year)
         preview = files.upload(*sent)
         self.require(preview.find_form(button=("act", "write")))
-        files.confirm(preview, files.tick_all(preview))
+        files.confirm(preview, files.tick_all(preview) | files.real_falls(preview))
         assert not files.upload(*sent).find_form(button=("act", "write")), "The same upload adds something"
 
     @action(weight=1)

@@ -1,5 +1,6 @@
 """A clerk publishes files, reasons for reversals and test records by mistake, and takes them down again."""
 
+import datetime as dt
 from functools import partial
 
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -30,6 +31,7 @@ class Takedowns(Simulation):
 
     ``texts``: for each reason for a reversal, its row and whether it is withheld. A payment's note is never public.
     ``copy``: the last copy for a website, and ``withheld_before_copy`` the keys of the withholdings that it respects.
+    ``standing``: the evidence of each day's newest report, which replaced the others. ``copied``: that in the copy.
     """
 
     language = "en"
@@ -42,6 +44,8 @@ class Takedowns(Simulation):
         self.funding = build_money.approved_funding(10_000_000, plan=self.plan)
         self.texts = {}
         self.copy = None
+        self.standing = {}
+        self.copied = set()
         self.withheld_before_copy = set()
 
     def open(self, name, *args):
@@ -55,9 +59,11 @@ class Takedowns(Simulation):
     def publish_file(self):
         content = PDF + self.pick([b"one", b"two"])
         file = Attachment(SimpleUploadedFile("list.pdf", content), is_public=True)
-        facts = {"as_of": self.plan.year.end, "percent": 50, "narrative": self.unique("Report"), "files": [file]}
+        day = self.plan.year.end - dt.timedelta(self.pick(list(range(4))))
+        facts = {"as_of": day, "percent": 50, "narrative": self.unique("Report"), "files": [file]}
         entry = services.record_entry(activity=self.plan.activities.get(), by=self.clerk, **facts)
-        self.files[Evidence.objects.get(entry=entry)] = content
+        self.standing[day] = Evidence.objects.get(entry=entry)
+        self.files[self.standing[day]] = content
 
     @action(weight=5)
     def withhold_or_restore_file(self):
@@ -108,6 +114,7 @@ class Takedowns(Simulation):
         self.send(self.open("static_copy").form(action="website-copy"), {})
         assert copy_jobs.run_waiting() == 1
         self.copy = StaticCopy.objects.select_related("file").first()
+        self.copied = set(self.standing.values())
         self.withheld_before_copy = set(Withholding.objects.values_list("pk", flat=True))
         self.advance(seconds=1)
 
@@ -116,6 +123,7 @@ class Takedowns(Simulation):
         if self.copy is None:
             return
         is_outdated = Withholding.objects.exclude(pk__in=self.withheld_before_copy).exists()
+        is_outdated |= not self.copied <= set(self.standing.values())
         clerk = self.browser(self.clerk).client
         response = clerk.get(url("filing:file", self.copy.file_id))
         assert (response.status_code == 404) == is_outdated
@@ -126,7 +134,7 @@ class Takedowns(Simulation):
             texts = [text for text, (_row, is_withheld) in self.texts.items() if is_withheld]
             assert [text for text in (PAYEE, *texts) if copy.containing(text)] == []
             # A file that was uploaded again after its withholding is public as the new evidence.
-            public = {content for row, content in self.files.items() if row not in self.withheld}
+            public = {self.files[row] for row in self.copied - self.withheld}
             withheld = set(self.files.values()) - public
             assert withheld.isdisjoint(copy.read(name) for name in copy.names)
 
@@ -135,7 +143,7 @@ class Takedowns(Simulation):
         for row in self.files:
             response = self.browser().client.get(url("filing:file", row.file_id))
             is_shown = response.status_code == 200 and response.getvalue() == self.files[row]
-            assert is_shown != (row in self.withheld)
+            assert is_shown == (row in self.standing.values() and row not in self.withheld)
 
     @invariant(every=2)
     def only_unwithheld_payment_texts_are_public(self):
