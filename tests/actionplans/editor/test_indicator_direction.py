@@ -164,7 +164,7 @@ def test_copy_with_old_start_is_flagged(plan, english, case):
 def test_fall_of_a_rising_value_needs_a_note(editor, plan, direction, value, note, is_saved):
     plan.indicators.update(direction=direction)
     row = plan.indicators.get()
-    build.reading(row, 5)
+    build.reading(row, 5, verified=5)
 
     page = submit_form(editor, url(plan, "actionplan_progress"), {f"i{row.pk}-value": value, f"i{row.pk}-note": note})
 
