@@ -38,10 +38,10 @@ def erase_from_imports(firm_ids: Collection[int], details: Iterable[str]) -> Non
     """Forget the rows of the imports that brought these firms, or whose page shows one of these names or addresses."""
     brought = FirmReview.objects.filter(firm__in=firm_ids, act=FirmReview.Act.IMPORTED)
     sources = set(brought.values_list("note", flat=True))
-    keys = set(map(detail_key, details)) - {""}
+    patterns = [compile_detail(detail) for detail in set(details) if search_key(detail)]
     for job in ImportJob.objects.select_for_update().exclude(file=None).exclude(state__in=ImportJob.OPEN):
-        shown = squeeze(json.dumps([job.preview, job.problems, job.findings, job.answers], ensure_ascii=False))
-        if str(job.pk) in sources or any(key in shown for key in keys):
+        shown = search_key(json.dumps([job.preview, job.problems, job.findings, job.answers], ensure_ascii=False))
+        if str(job.pk) in sources or any(pattern.search(shown) for pattern in patterns):
             given = (job.findings or {}).get("given")  # “Approve all” asks for consent unless the file had a column
             forget_rows(job, findings={"given": given} if given else None)
 
@@ -52,11 +52,8 @@ def erase_producer_from_imports(firm_ids: Collection[int]) -> None:
     erase_from_imports(firm_ids, (detail for version in versions for detail in version))
 
 
-def detail_key(detail: str) -> str:
-    mobile = mobile_of(detail)
-    return mobile[-SUBSCRIBER_DIGITS:] if mobile else squeeze(detail)
-
-
-def squeeze(text: str) -> str:
-    """A page shows cells as they were typed, with any digits, spaces and dashes."""
-    return re.sub(r"[\W_]", "", search_key(text))
+def compile_detail(detail: str) -> re.Pattern[str]:
+    """A page shows cells as they were typed, so a number may have gaps. A name counts only as whole words."""
+    if mobile := mobile_of(detail):
+        return re.compile(r"\W?".join(mobile[-SUBSCRIBER_DIGITS:]))
+    return re.compile(rf"(?<!\w){re.escape(search_key(detail))}(?!\w)")

@@ -9,7 +9,7 @@ from actionplans import services
 from actionplans.models import IndicatorReading, ProgressEntry
 from actionplans.services import returns
 from tests.actionplans.lead_files import HEAD_ROW, as_file, build_year, collect, download, fill
-from tests.actionplans.progress_files import answer, boxes, confirm, import_url, press_import, tick_all
+from tests.actionplans.progress_files import answer, boxes, confirm, import_url, press_import, tick_all, undo
 from tests.simulation.browser import Browser
 from tests.support import build
 
@@ -158,6 +158,21 @@ def test_typed_over_beside_last_months_figure(clerk, sheet):
     assert reports() == [(55,)]
 
 
+def test_typed_over_is_asked_again_after_an_undo(clerk, sheet):
+    book = sheet()
+    type_over(book, "Progress", 55)
+    undo(clerk, confirm(choose(send(clerk, book), "yes")))
+    assert questions(send(clerk, book))
+
+
+def test_without_numbers_another_activitys_figure_is_no_reference(clerk, sheet, plan):
+    build.entry(plan.activities.get(title="Fair"), 55, as_of=MORDAD)
+    book = sheet()
+    type_over(book, "Progress", 55)
+    book["Progress"].delete_cols(4)
+    assert len(questions(send(clerk, book))) == 1
+
+
 def test_old_reference_asks_nothing(clerk, sheet, plan, supervisor):
     survey = plan.activities.get(title="Survey")
     entry = build.entry(survey, 30, as_of=MORDAD)
@@ -258,6 +273,15 @@ def test_text_of_a_withdrawn_typed_report_starts_empty(clerk, sheet, plan):
     returns.withdraw_report(row=entry, reason="Private", by=clerk.user)
     confirm(send(clerk, sheet(Survey=[30, None, OBSTACLE])))
     assert reports("obstacle") == [(30, "")]
+
+
+def test_replaced_obstacle_does_not_return_next_month(clerk, sheet):
+    book = sheet(5, Survey=[30, None, OBSTACLE])
+    confirm(send(clerk, book, 5))
+    confirm(send(clerk, sheet(5, Survey=[35, None, "-"]), 5))
+    preview = send(clerk, fill(book, Survey=[40]))
+    confirm(preview, month(preview, "collected"))
+    assert reports("obstacle") == [(40, "")]
 
 
 def test_old_text_without_a_figure_holds_up_nothing(clerk, sheet, plan):

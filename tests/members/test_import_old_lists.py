@@ -89,6 +89,13 @@ def test_number_in_another_spelling_is_gone_too(send, staff):
     assert "۰۱۷۷" not in asking.client.get(asking.address).text
 
 
+def test_part_of_another_name_drops_no_import(send, staff):
+    firm = build_firms.firm("Rugs", contact_person="Rez")
+    waiting = send(DYES)
+    erase_contact(firm=firm, details=["Rez"], by=staff)
+    assert waiting.press("write").form("approve") is not None
+
+
 def test_the_rest_can_still_be_approved_with_consent(send, staff):
     imported = send(LOOMS, DYES).press("write")
     erase_contact(firm=looms(), details=[NAME], by=staff)

@@ -29,7 +29,7 @@ from spreadsheets.importing.undo import Undo
 from tests.dues import build_dues
 from tests.members import build_firms
 from tests.spreadsheets.answering import settle, subjects
-from tests.spreadsheets.importers import MARKET, NOW, TRAINED, Wizard, jalali
+from tests.spreadsheets.importers import MARKET, NOW, TRAINED, TVTO, Wizard, jalali
 from tests.spreadsheets.importing_fixtures import desk
 from tests.spreadsheets.test_import_undo import undo
 from tests.support import build
@@ -309,6 +309,23 @@ def test_corrected_reading_inherits_only_into_an_empty_cell(desk, cell, note):
     upload(desk, "readings", [heads, [TRAINED, DAY, 213, "فهرست حضور"]]).write()
     upload(desk, "readings", [heads, [TRAINED, DAY, 231, cell]]).write()
     assert last(IndicatorReading).note == note
+
+
+def test_note_of_a_withdrawn_reading_stays_out_of_its_correction(desk):
+    heads = ["شاخص", "تاریخ", "مقدار", "توضیح"]
+    upload(desk, "readings", [heads, [TRAINED, DAY, 213, "به گفته آقای راد"]]).write()
+    CASES["readings"].asked["withdrawn"](get_user(desk))
+    corrected = upload(desk, "readings", [heads, [TRAINED, DAY, 231, "به گفته آقای راد"]])
+    assert corrected.items("warnings")
+    corrected.write()
+    assert (last(IndicatorReading).value, last(IndicatorReading).note) == (231, "")
+
+
+def test_deleted_seat_does_not_return_with_a_further_column(desk):
+    import_first(desk, "seats")
+    Seat.objects.all().delete()
+    heads, row = CASES["seats"].rows()
+    assert subjects(upload(desk, "seats", [[*heads, "نهاد"], [*row, TVTO]])) == {"earlier"}
 
 
 def test_fuller_list_does_not_bring_back_who_withdrew(desk):

@@ -1,7 +1,6 @@
 """What a progress file repeats from an earlier one. People fill in the same sheet again, so each cell counts alone."""
 
 import datetime as dt
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
@@ -15,8 +14,8 @@ from actionplans.domain.report_date import ReportDate
 from actionplans.importing.progress.columns import is_lead_sheet
 from actionplans.importing.progress.months import month_of, read_lead_months
 from actionplans.importing.replacing import ask_about_withdrawn
+from actionplans.importing.stored_texts import REMOVED_BEFORE, read_stored_texts
 from actionplans.importing.undo import UndoProgress
-from filing.withholding import Withheld
 from persian.jalali import month_bounds
 from spreadsheets.importing.earlier_rows import EarlierRows, Identity
 from spreadsheets.importing.rows import Line
@@ -42,7 +41,7 @@ class EarlierCells:
 
     def __init__(self, date: ReportDate, rows: Any, figure_name: str, text_names: Sequence[str]) -> None:
         self.date = date
-        self.rows = rows.filter(~rows.undo_exists() | rows.undo_exists(is_withdrawal=True))  # no undone import
+        self.rows = rows
         self.subject_field: str = rows.subject_field
         self.figure_name = figure_name
         self.text_names = text_names
@@ -58,14 +57,7 @@ class EarlierCells:
     @cached_property
     def texts(self) -> dict[tuple[int, str], bool]:
         """By subject and text, whether the public can still read it on any row."""
-        rows = self.rows.annotate(is_undone=self.rows.undo_exists())
-        stored = list(rows.values("pk", self.subject_field, "is_undone", *self.text_names))
-        masked = Withheld().mask_values(self.rows.model, map(dict, stored))
-        texts: dict[tuple[int, str], bool] = defaultdict(bool)
-        for row, public in zip(stored, masked, strict=True):
-            for name in self.text_names:
-                texts[row[self.subject_field], row[name]] |= public[name] == row[name] and not row["is_undone"]
-        return dict(texts)
+        return read_stored_texts(self.rows, self.text_names)
 
     def find_start(self, sheet: Sheet) -> dt.date | None:
         """Return the first day of the month that a lead's sheet was made for."""
@@ -119,7 +111,7 @@ class EarlierCells:
             if is_public and name in OF_ONE_MONTH and not is_new_sheet:
                 reasons[name] = _("Left out, because an earlier report already says: “%(text)s”") % {"text": text}
             elif was_removed and not is_public:
-                reasons[name] = _("Left out, because it was removed or changed before: “%(text)s”") % {"text": text}
+                reasons[name] = REMOVED_BEFORE % {"text": text}
         return reasons
 
     def identify_text(self, subject: Any, text: str) -> Identity:

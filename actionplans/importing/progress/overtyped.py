@@ -3,6 +3,7 @@
 from collections import defaultdict
 from decimal import Decimal
 from functools import cached_property
+from typing import Any
 
 from django.utils.translation import gettext as _
 
@@ -14,12 +15,15 @@ from spreadsheets.importing.rows import Line
 
 NEW = "new"
 OLD = "old"
-ANY_ROW = ("", "")
-type Figures = dict[tuple[str, str], set[Decimal | None]]  # by the numbers of a plan and its activity or indicator
+# By the title of an activity or indicator, and by its plan's number with its own.
+type Figures = dict[tuple[str, ...], set[Decimal | None]]
 
 
 class Overtyped:
-    """A sheet may be weeks old, so any figure that was ever recorded for a row can be its reference."""
+    """A sheet may be weeks old, so any figure that was ever recorded for a row can be its reference.
+
+    Not one of an undone import: it may have come from this very cell.
+    """
 
     def __init__(self, year: ProgramYear) -> None:
         self.year = year
@@ -27,40 +31,40 @@ class Overtyped:
     @cached_property
     def percents(self) -> Figures:
         rows = ProgressEntry.objects.filter(activity__plan__year=self.year)
-        columns = ("activity__plan__number", "activity__number", "percent", "verifications__percent")
-        return group_figures(list(rows.values_list(*columns)))
+        return group_figures(rows, "percent", "verifications__percent")
 
     @cached_property
     def values(self) -> Figures:
         rows = IndicatorReading.objects.filter(indicator__plan__year=self.year)
-        return group_figures(list(rows.values_list("indicator__plan__number", "indicator__number", "value")))
+        return group_figures(rows, "value")
 
     def settle_report(self, line: Line) -> None:
         if has_reference(line):
-            settle(line, PROGRESS.name, find_known(line, "activity_number", self.percents), "activity")
+            settle(line, PROGRESS.name, find_known(line, "activity", self.percents), "activity")
 
     def settle_reading(self, line: Line) -> None:
         if has_reference(line):
-            settle(line, VALUE.name, find_known(line, "indicator_number", self.values), "indicator")
+            settle(line, VALUE.name, find_known(line, "indicator", self.values), "indicator")
 
 
 def has_reference(line: Line) -> bool:
     return line.has(LAST_REPORTED.name) and has_own_reference(line.sheet)
 
 
-def group_figures(rows: list[tuple[int, int, *tuple[Decimal | None, ...]]]) -> Figures:
+def group_figures(rows: Any, *figure_names: str) -> Figures:
+    subject = [f"{rows.subject_field}__{name}" for name in ("plan__number", "number", "title", "title_en")]
     grouped: Figures = defaultdict(set)
-    for plan, number, *figures in rows:
-        grouped[str(plan), str(number)].update(figures)
-        grouped[ANY_ROW].update(figures)
+    for plan, number, title, title_en, *figures in rows.without_undone_imports().values_list(*subject, *figure_names):
+        for key in ((str(plan), str(number)), (title,), (title_en,)):
+            grouped[key].update(figures)
     return grouped
 
 
-def find_known(line: Line, number_column: str, figures: Figures) -> set[Decimal | None]:
-    """A row whose numbers were deleted is compared with the whole year."""
+def find_known(line: Line, subject: str, figures: Figures) -> set[Decimal | None]:
+    """The lead may have deleted the columns of numbers."""
     quiet = line.quiet()
-    numbers = (plain(quiet.text("plan_number")), plain(quiet.text(number_column)))
-    return figures[numbers if all(numbers) else ANY_ROW]
+    numbers = (plain(quiet.text("plan_number")), plain(quiet.text(f"{subject}_number")))
+    return figures[numbers if all(numbers) else (quiet.text(subject),)]
 
 
 def settle(line: Line, column: str, known: set[Decimal | None], title_column: str) -> None:

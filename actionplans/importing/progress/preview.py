@@ -23,6 +23,7 @@ from core.forms.confirming import fingerprint
 from council.models import Institution
 from persian.digits import localised
 from persian.jalali import format_day, month_of_year
+from spreadsheets.importing.earlier_rows import remember_rows
 from spreadsheets.importing.spec import Checked
 
 OTHER_FIELDS = 250  # of the form: two for each file at most, and the wizard's own
@@ -91,6 +92,7 @@ class Preview:
         checked.digests = [fingerprint(self.date.day, now)]
         checked.digests += [fingerprint(name, [offer.shown for offer in own]) for name, own in by_file.items()]
         checked.is_unfinished = bool(self.open_offers) or not all(one.answer for one in self.questions)
+        remember_rows(checked, *(cell for offer in self.offers if offer.is_ready for cell in offer.identities))
         self.add_notes(checked)
         if not self.fits_one_request():
             checked.refuse("", 0, "", [_("There are too many texts to check on one page. Upload them in parts.")])
@@ -107,6 +109,7 @@ class Preview:
         """Django refuses a larger form as a whole, and everything typed into it would be lost."""
         boxes = [box for offer in self.offers for box in (*offer.checkboxes, *offer.texts, offer.typed) if box]
         fields = len(boxes) + len(self.questions) + FIELDS_OF_A_WORD * len(self.percentages.words) + OTHER_FIELDS
+        fields += sum(offer.question.field_count for offer in self.offers if offer.question)
         size = len(urlencode([(box.name, box.value) for box in boxes]))
         has_room = size * 2 <= settings.DATA_UPLOAD_MAX_MEMORY_SIZE  # the files' cells travel with the form too
         return has_room and fields <= settings.DATA_UPLOAD_MAX_NUMBER_FIELDS
