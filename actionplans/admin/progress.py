@@ -136,14 +136,11 @@ class IndicatorReadingAdmin(ImportingAdmin, RecordedAdmin):
         "the years in progress. Enter the total or level so far, not the increase. Readings already recorded are "
         "skipped."
     )
+    import_editor = "admin/actionplans/import_readings_rows.html"
     import_help = "recording"
 
     def importer(self, request):
         return readings_importer(request.user)
-
-    def import_addresses(self):
-        """The wizard's context, with the template that gives the preview its boxes."""
-        return super().import_addresses() | {"editor": "admin/actionplans/import_readings_rows.html"}
 
     def blank_sheet(self):
         return blank_readings()

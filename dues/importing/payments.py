@@ -107,7 +107,7 @@ class DuesPayments(PaymentRecords):
             for firm, accounts in self.debts.dues.items()
             for account in (*accounts, *self.debts.courses[firm])
             for payment in account.payments
-            if payment.is_reversed and not (payment.is_waiver or payment.is_credit_transfer)
+            if payment.is_reversed and payment.amount > 0 and not (payment.is_waiver or payment.is_credit_transfer)
         ]
 
     def payer_names(self, row: PaymentRow) -> list[str]:
