@@ -13,7 +13,9 @@ REMOVED_BEFORE = gettext_lazy("Left out, because it was removed or changed befor
 
 def read_stored_texts(rows: Any, names: Sequence[str]) -> dict[tuple[int, str], bool]:
     """Return, by activity or indicator and text, whether the public can still read it on any of these rows."""
-    stored = list(rows.without_undone_imports().values("pk", rows.subject_field, *names))
+    stored = list(
+        rows.without_undone_imports().with_retracted().values("pk", "is_retracted", rows.subject_field, *names)
+    )
     masked = Withheld().mask_values(rows.model, map(dict, stored))
     texts: dict[tuple[int, str], bool] = defaultdict(bool)
     for row, public in zip(stored, masked, strict=True):
