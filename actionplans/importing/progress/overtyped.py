@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from actionplans.importing.progress.columns import LAST_REPORTED, PROGRESS, VALUE, has_own_reference
 from actionplans.models import IndicatorReading, ProgressEntry
 from council.models import ProgramYear
+from persian.digits import localised
 from persian.text import plain
 from spreadsheets.importing.rows import Line
 
@@ -77,12 +78,12 @@ def settle(line: Line, column: str, known: set[Decimal | None], title_column: st
         return
     words = {
         "subject": quiet.text(title_column),
-        "figure": quiet.text(LAST_REPORTED.name)[:80],
+        "figure": localised(quiet.text(LAST_REPORTED.name)[:80]),
         "head": line.head(LAST_REPORTED.name),
     }
     title = _("“%(subject)s” has %(figure)s under “%(head)s”, which was never reported. Is it the new figure?")
     choices = {NEW: _("yes, it is the new figure"), OLD: _("no, ignore it")}
-    hint = _("“%(head)s” has %(figure)s.") % {"head": line.head(column), "figure": quiet.text(column)[:80]}
+    hint = _("“%(head)s” has %(figure)s.") % {"head": line.head(column), "figure": localised(quiet.text(column)[:80])}
     for_all = _("For all figures under “%(head)s”") % words
     if line.decide("overtyped", title % words, choices, hint if line.has(column) else "", for_all=for_all) == NEW:
         line.cells[column] = line.cells[LAST_REPORTED.name]
