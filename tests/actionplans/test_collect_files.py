@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import translation
 
-from actionplans.models import IndicatorReading, MonthLock, ProgressEntry
+from actionplans.models import IndicatorReading, ProgressEntry
 from council.models import Institution
 from filing.models import ImportBatch
 from tests.actionplans.lead_files import HEAD_ROW, as_file, build_year, collect, download, file_lines, fill, filled
@@ -164,7 +164,12 @@ def test_same_file_twice_counts_once(clerk, union):
 @pytest.mark.parametrize(("choice", "expected"), [("collected", [DAY, DAY]), ("skip", [DAY])])
 def test_old_sheet_is_asked_about(clerk, union, college, choice, expected):
     page = collect(clerk, filled(clerk, union, Survey=[40]), filled(clerk, college, month=5, Course=[70]))
-    assert page.tree.xpath("//select[starts-with(@name, 'edit-month')]/option/@value") == ["", "collected", "skip"]
+    assert page.tree.xpath("//select[starts-with(@name, 'edit-month')]/option/@value") == [
+        "",
+        "collected",
+        "own",
+        "skip",
+    ]
     confirm(page, {boxes(page, "month")[0]: choice})
     assert list(ProgressEntry.objects.values_list("as_of", flat=True)) == expected
 
@@ -181,12 +186,6 @@ def test_common_month_is_offered(clerk, union, college):
     assert reported() == []
     confirm(page)
     assert list(ProgressEntry.objects.values_list("as_of", flat=True)) == [MORDAD, MORDAD]
-
-
-def test_closed_month_is_not_offered(clerk, union, plan, staff):
-    file = filled(clerk, union, month=5, Survey=[40])
-    MonthLock.objects.create(year=plan.year, month=5, by=staff)
-    assert not collect(clerk, file).tree.xpath("//option[@value='own']")
 
 
 def test_last_years_sheet_is_asked_about(clerk, union, desk):

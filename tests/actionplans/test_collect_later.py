@@ -192,13 +192,10 @@ def send_early(clerk, plan):
     return clerk.post(f"{import_url()}?month=6", {"file": [file], "value-as_of": "1403-06-29"})
 
 
-def test_removed_texts_are_unticked_later_in_the_month(send, clerk, plan):
+def test_removed_texts_are_not_offered_later_in_the_month(send, clerk, plan):
     page = send_early(clerk, plan)
     confirm(page, {boxes(page, "narrative")[0]: "", boxes(page, "note")[0]: ""})
-    page = send()
-    assert len(boxes(page, "tick")) == 2
-    assert "No rows are selected" in press_import(page).text
-    assert count("all") == [1, 1]
+    assert "The file has nothing new to import" in send().text
 
 
 def test_unchanged_sheet_adds_nothing_later_in_the_month(send, clerk, plan):

@@ -166,10 +166,10 @@ def test_import_confirms_only_what_was_shown(clerk, union, survey):
     assert not ProgressEntry.objects.filter(as_of=DAY).exists()
 
 
-def test_removed_text_comes_back_unticked(clerk, union, cleaned):
+def test_removed_text_does_not_come_back(clerk, union, cleaned):
     page = collect(clerk, filled(clerk, union, Survey=[40, "Call 09161234567"], Fair=[20]))
     confirm(page)
-    assert "Already recorded with another text" in page.text
+    assert "This report is already recorded" in page.text
     assert cleaned.activity.entries.get() == cleaned
 
 

@@ -103,13 +103,11 @@ def test_new_application_is_dated(staff, former):
     assert Firm.objects.get(pk=former.pk).rejoined_on == DEY
 
 
-@pytest.mark.parametrize(("cell", "is_return"), [("1403/10/01", True), ("1400/01/01", False)])
-def test_imported_return_is_dated(staff_client, former, cell, is_return):
-    content = f"Company,National ID,Member since\n{former.name},{former.national_id},{cell}"
-    wizard = Wizard(staff_client, "firms", content.encode(), "a.csv")
-    wizard.write()
-    wizard.press("approve")
-    assert Firm.objects.get(pk=former.pk).rejoined_on == (DEY if is_return else today())
+def test_date_in_a_list_is_no_return(staff_client, former):
+    content = f"Company,National ID,Member since\n{former.name},{former.national_id},1403/10/01"
+    before = list(Firm.objects.values("state", "active_since", "rejoined_on"))
+    Wizard(staff_client, "firms", content.encode(), "a.csv").write()
+    assert list(Firm.objects.values("state", "active_since", "rejoined_on")) == before
 
 
 def test_rejoining_date_is_corrected(staff_client, former):

@@ -14,6 +14,7 @@ from members.importing.undo import UndoFirms
 from members.models import DirectoryEntry, Firm, FirmReview, ImportJob
 from members.services import import_approval, profile
 from members.services.leaving import leave_cluster
+from members.services.rejoining import readmit_with
 from members.services.staff_entry import add_member, edit_member
 from members.views.directory.confirming import publish_what_expired
 from spreadsheets.importing.undo import undo_import
@@ -199,11 +200,16 @@ class TestUpgrade:
         assert dict(DirectoryEntry.objects.values_list("name", "city")) == {"Looms": "", "Rugs": "Kashan"}
 
     def test_readmitted_firm_is_restored(self, staff_client, staff):
-        firm = build_firms.firm("Looms")
+        """Up to 0.14.0, “Approve all” listed the row of a former member, and merged it into the old record."""
+        number = build_firms.entity_id(900_001)
+        imported(staff_client, f"{HEADS},National ID", f"Looms,Yazd,no,{number}")
+        application = Firm.objects.get()
+        firm = build_firms.firm("Looms", national_id=number)
         leave_cluster(firm=firm, by=staff)
-        wizard = imported(staff_client, f"{HEADS},National ID", f"Looms,Yazd,no,{firm.national_id}")
         Firm.objects.update(declined_consents=None)
-        wizard.press("approve", {"channel": "paper"})
+        application.refresh_from_db()
+        import_approval._list([application], "paper")
+        import_approval._record_consent(readmit_with(firm, application, by=staff).firm, staff, "paper")
         assert "shows_city" in shown()
 
         upgrade()

@@ -128,7 +128,7 @@ def test_later_list_fills_in_the_size(office):
 def test_later_list_replaces_no_size(office):
     build_firms.firm("Looms", size="micro", national_id=None)
 
-    assert "with a different value" in Wizard(office, "firms", [HEADS, ["Looms", 12]]).text()
+    assert "open its page: Size." in Wizard(office, "firms", [HEADS, ["Looms", 12]]).text()
 
 
 def test_earlier_releases_question_is_dropped(office):

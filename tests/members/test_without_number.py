@@ -1,6 +1,7 @@
 """A firm that staff add or import needs no national ID, licence number or city."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from members.domain.merging_details import merged_details
@@ -156,16 +157,22 @@ def test_landlines_belong_to_firms():
     assert [row.firm.legal_kind for row in checked.rows] == ["company", "company"]
 
 
-def test_former_member_returns_by_name(staff):
+def test_former_member_does_not_return_by_name(staff):
     former = unnumbered()
     leave_cluster(firm=former, by=staff)
-    approve_imported(firms=[imported()], by=staff)
-    assert Firm.objects.active().get() == former
+    with pytest.raises(ValidationError, match="reviewed separately"):
+        approve_imported(firms=[imported()], by=staff)
 
 
 @pytest.mark.parametrize(
     ("old", "new", "is_approvable"),
-    [(NUMBER, None, False), (None, NUMBER, False), (None, None, True), (NUMBER, NUMBER, True)],
+    [
+        (NUMBER, None, False),
+        (None, NUMBER, False),
+        (None, None, False),
+        (NUMBER, NUMBER, False),
+        (NUMBER, build_firms.entity_id(900_777), True),
+    ],
 )
 def test_doubtful_former_member_needs_review(staff, old, new, is_approvable):
     leave_cluster(firm=build_firms.firm("Looms", national_id=old), by=staff)

@@ -28,6 +28,7 @@ def read(content, name):
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("name", LISTS)
+@pytest.mark.filterwarnings("ignore:Overlapped entries")  # zipfile reads on, within the limits on what it unpacks
 def test_list_is_read_or_refused(name, seed):
     assert read(LISTS[name], name).rows
     refusals = 0
