@@ -7,6 +7,7 @@ from dues.models import Charge, FeeSchedule
 from members.domain.past_standing import members_as_of
 from members.models import Firm, FirmReview
 from members.services import leaving, rejoining, suspension
+from members.services.membership import as_rejoining_day
 from persian.jalali import format_day, to_gregorian, today, year_bounds
 from post.models import Message
 from reports.domain.results.memberships import Memberships
@@ -101,6 +102,12 @@ def test_new_application_is_dated(staff, former):
     application = build_firms.firm(former.name, state=Firm.State.APPLIED, national_id=former.national_id)
     decide(staff, application, {"verdict": "join", f"look_alike-{former.tracking_code}": "same"})
     assert Firm.objects.get(pk=former.pk).rejoined_on == DEY
+
+
+def test_applications_date_is_a_return_only_after_the_departure(former):
+    former.refresh_from_db()
+    assert as_rejoining_day(former, DEY) == DEY
+    assert as_rejoining_day(former, former.active_since) is None
 
 
 def test_date_in_a_list_is_no_return(staff_client, former):
