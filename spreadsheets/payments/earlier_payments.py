@@ -7,10 +7,9 @@ from dataclasses import replace
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
-from filing.models import ImportBatch
 from filing.same_payment import Entry, Ledger
 from persian.jalali import format_day
-from spreadsheets.importing.earlier_rows import EarlierRows, Identity, ask_to_add_again, remember_rows
+from spreadsheets.importing.earlier_rows import EarlierRows, Identity
 from spreadsheets.payments.transfers import Transfer
 
 
@@ -37,7 +36,7 @@ class EarlierPayments:
     ) -> None:
         self.earlier = earlier
         self.ledgers = ledgers
-        forgotten = find_undone_payments(earlier.kind) if reversed_entries else set()
+        forgotten = earlier.undone_ids if reversed_entries else set()
         entries = defaultdict(list)
         for payer, entry in reversed_entries:
             if entry.row.pk not in forgotten:
@@ -46,13 +45,7 @@ class EarlierPayments:
 
     def may_add(self, transfer: Transfer, identity: Identity) -> bool:
         """For a row that matches no payment that counts. False only if the user chose to skip it."""
-        if fact := self.describe_reversal(transfer):
-            is_wanted = ask_to_add_again(transfer.line, fact)
-        else:
-            is_wanted = self.earlier.is_wanted(transfer.line, transfer, identity)
-        if is_wanted:
-            remember_rows(transfer.line.checked, identity)
-        return is_wanted
+        return self.earlier.may_add(transfer.line, transfer, identity, ending=self.describe_reversal(transfer))
 
     def describe_reversal(self, transfer: Transfer) -> str:
         """Return '' unless an equal payment was reversed, whichever of the payer's debts it went to."""
@@ -62,9 +55,3 @@ class EarlierPayments:
             return ""
         day = localdate(match.parts[0].row.reversal.at)
         return _("“%(name)s” was recorded, and then reversed on %(day)s.") % {"name": transfer, "day": format_day(day)}
-
-
-def find_undone_payments(kind: str) -> set[int]:
-    """Return the ids of the payments of the imports that were undone. One query."""
-    batches = ImportBatch.objects.filter(kind=kind).exclude(undone_at=None)
-    return {pk for created in batches.values_list("created", flat=True) for pk in created}

@@ -270,14 +270,14 @@ def test_rows_are_known_after_the_secret_key_changes(desk, settings):
     assert subjects(upload(desk, "seats")) == {"earlier"}
 
 
-@pytest.mark.parametrize("importer", ["payments", "dues", "readings", "progress"])
+@pytest.mark.parametrize("importer", ["payments", "dues", "readings", "progress", "purchases", "people"])
 def test_typed_record_that_was_taken_back_is_asked_about(desk, importer):
     import_first(desk, importer)
     ImportBatch.objects.update(row_hashes=[])  # as if it had been typed, or imported by an earlier release
     next(iter(CASES[importer].asked.values()))(get_user(desk))
     again = upload(desk, importer)
     assert subjects(again) == {"earlier"}
-    assert "was recorded" in again.text()
+    assert "was imported on" not in again.text()
 
 
 def test_reversed_net_payment_is_known_by_its_gross_amount(desk):

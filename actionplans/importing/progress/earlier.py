@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy
 from actionplans.domain.report_date import ReportDate
 from actionplans.importing.progress.columns import is_lead_sheet
 from actionplans.importing.progress.months import month_of, read_lead_months
-from actionplans.importing.replacing import ask_about_withdrawn
+from actionplans.importing.replacing import describe_withdrawal
 from actionplans.importing.stored_texts import REMOVED_BEFORE, read_stored_texts
 from actionplans.importing.undo import UndoProgress
 from persian.jalali import month_bounds
@@ -81,11 +81,10 @@ class EarlierCells:
         subject = getattr(record, self.subject_field)
         figure = getattr(record, self.figure_name)
         name = f"{subject}: {shown}"
-        if (subject.pk, figure) in self.withdrawn:
-            return ask_about_withdrawn(line, name)
+        ending = describe_withdrawal(name) if (subject.pk, figure) in self.withdrawn else ""
         of_these_days, of_this_file = self.identify_figure(line, record)
         identities = [of_these_days] if is_unchanged else [of_these_days, of_this_file]
-        return self.imports.is_wanted(line, name, *identities)
+        return self.imports.is_wanted(line, name, *identities, ending=ending)
 
     def take_cells(self, line: Line, record: Any) -> FileCells:
         """Empty those of the unsaved record's texts that are not to be published again."""
