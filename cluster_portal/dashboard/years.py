@@ -6,6 +6,7 @@ from typing import Any
 
 from accounts.models import User
 from actionplans.domain.budget.money import Sums, year_money
+from actionplans.domain.budget.support_words import in_kind_note
 from actionplans.domain.progress.figures import PlanProgress, YearProgress, default_day, progress_of_years
 from actionplans.domain.progress.headline import Headline, headline_of
 from actionplans.domain.working_years import running_years
@@ -44,6 +45,8 @@ class Budget:
     share: Decimal
     institutions: int
     has_payments: bool
+    is_all_in_kind: bool
+    in_kind: str  # a note on that part of ``paid``
 
 
 def year_summaries(user: User) -> list[YearSummary]:
@@ -67,6 +70,8 @@ def budget_of(year: ProgramYear, user: User) -> Budget | None:
         share=Decimal(100 * sums.paid) / sums.approved,
         institutions=len({line.funding.institution_id for line in lines}),
         has_payments=bool(sums.paid),
+        is_all_in_kind=sums.is_all_in_kind,
+        in_kind=in_kind_note(sums) if sums.paid_cash else "",
     )
 
 

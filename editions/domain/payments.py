@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from actionplans.domain.budget.money import Amounts, Sums, recorded_paid
+from actionplans.domain.budget.support_words import advance_sentences
 from editions.domain.labels import is_before_schema_11, is_before_schema_15
-from reports.domain.wording.support import advance_sentences
 
 AMOUNTS = ("approved", "paid", "paid_cash", "paid_in_kind")
 Line = Mapping[str, Any]

@@ -11,12 +11,12 @@ from tests.browser.starting import start
 PHONE = {"width": 360, "height": 800}
 LIMITS = {  # with an anchor: where that ends; the first plan is on the first two screens
     "/": 5_400,  # here and on the year page, 400 are the status notes of eight overdue or stopped plans
-    "/progress/1403/": 4_050,
+    "/progress/1403/": 4_000,
     "/progress/1403/#plans li.plan": 1_600,
     "/en/progress/1403/": 3_850,
     "/en/progress/1403/#plans li.plan": 1_600,
     "/progress/": 1_400,
-    "/progress/1403/money/": 2_450,
+    "/progress/1403/money/": 2_400,
     "/progress/1403/money/#money .answer": 620,
     "/progress/1403/trainings/": 2_500,
     "/progress/1403/trainings/#sums .answer": 620,

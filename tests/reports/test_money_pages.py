@@ -94,7 +94,7 @@ def test_the_yearly_page_says_what_was_paid_of_the_budget_and_leads_to_the_rest(
     response = client.get(YEAR)
     part = section(response, "money-funders")
 
-    assert section(response, "paid").text == "۱٬۲۰۰ ریال پرداختی از ۴٬۰۰۰ ریال مصوب، شامل ۵۰۰ ریال غیرنقدی"
+    assert section(response, "paid").text == "۱٬۲۰۰ ریال پرداختی شامل ۵۰۰ غیرنقدی، از ۴٬۰۰۰ ریال مصوب"
     assert texts(part, "li") == ["شرکت ۷۰۰ از ۱٬۰۰۰", "آموزشگاه ۵۰۰ از ۳٬۰۰۰ تماماً غیرنقدی"]
     assert [bar_of(bar) for bar in part.one("ul").all(class_="meter")] == [
         {"track": "33.3%", "fill": "23.3%"}, {"track": "100%", "fill": "16.7%"},

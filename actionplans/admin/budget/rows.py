@@ -5,11 +5,12 @@ from decimal import Decimal
 
 from accounts.models import User
 from actionplans.admin.detail.selectors import budget_lines, counted_lines
-from actionplans.domain.budget.budget_lines import BudgetLine
-from actionplans.domain.budget.money import grouped
+from actionplans.domain.budget.budget_lines import BudgetLine, sum_paid
+from actionplans.domain.budget.money import Sums, grouped
+from actionplans.domain.budget.support_words import in_kind_note
 from actionplans.models import ActionPlan
 from council.models import ProgramYear
-from persian.numbers import MILLION
+from persian.numbers import MILLION, number
 from persian.pairs import in_language
 
 
@@ -26,6 +27,7 @@ class Totals:
     approved: Decimal | None
     paid: Decimal | None
     left: Decimal | None
+    by_kind: Sums  # in rials
 
     @classmethod
     def of(cls, lines: list[BudgetLine]) -> Totals:
@@ -35,7 +37,12 @@ class Totals:
             approved=millions([line.amount for line in approved]),
             paid=millions([line.paid for line in approved if line.paid]),
             left=millions([line.outstanding for line in approved]),
+            by_kind=sum_paid(approved),
         )
+
+    @property
+    def in_kind(self) -> str:
+        return in_kind_note(self.by_kind, lambda rials: str(number(millions([rials]), 1)))
 
     @property
     def share_paid(self) -> Decimal | None:

@@ -35,6 +35,7 @@ from spreadsheets.importing.admin import ImportingAdmin
 
 COUNTS = Q(reversal=None)
 IS_CASH = Q(funding__kind=Funding.Kind.CASH)
+SUMS_BY_KIND = {"cash": Sum("amount", filter=COUNTS & IS_CASH), "in_kind": Sum("amount", filter=COUNTS & ~IS_CASH)}
 
 
 def describe_former(receipt: FormerReceipt) -> Row:
@@ -132,8 +133,7 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
         if (changelist := context.get("cl")) is None:
             return response
         context["sums"] = changelist.queryset.aggregate(
-            cash=Sum("amount", filter=COUNTS & IS_CASH),
-            in_kind=Sum("amount", filter=COUNTS & ~IS_CASH),
+            **SUMS_BY_KIND,
             reversed=Count("reversal"),
             without_receipt=Count("pk", filter=COUNTS & Q(file=None)),
         )

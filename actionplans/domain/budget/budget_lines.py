@@ -16,7 +16,7 @@ from django.utils.translation import gettext as _
 
 from actionplans.domain.amendments.snapshots import BUDGET, REDUCTIONS, Change, Row
 from actionplans.domain.budget.line_history import LineKey, line_key
-from actionplans.domain.budget.money import grouped
+from actionplans.domain.budget.money import Sums, grouped
 from actionplans.models import Funding, PlanProposal
 from actionplans.models.funding import SAME_LINE
 from council.models import Decision
@@ -66,6 +66,14 @@ def group_lines(fundings: Iterable[Funding]) -> list[BudgetLine]:
         pending = [row for row in rows if row.is_open]
         lines.append(BudgetLine(approved, pending) if approved else BudgetLine(pending, []))
     return lines
+
+
+def sum_paid(lines: Iterable[BudgetLine]) -> Sums:
+    """Only what was paid, with its parts in cash and in kind."""
+    paid: Counter[str] = Counter()
+    for line in lines:
+        paid[line.funding.kind] += line.paid
+    return Sums(paid=paid.total(), paid_cash=paid[Funding.Kind.CASH], paid_in_kind=paid[Funding.Kind.IN_KIND])
 
 
 def is_same_line(one: Row, other: Row) -> bool:

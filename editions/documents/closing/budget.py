@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 
 from actionplans.domain.budget.money import recorded_paid
+from actionplans.domain.budget.support_words import budget_sentences
 from documents.cells import Cell, figure, quiet
 from editions.documents.outputs.report.amount_columns import AmountColumns
 from editions.domain.closing import figures
@@ -12,7 +13,6 @@ from editions.domain.payments import AMOUNTS, sum_lines
 from editions.domain.result_lines import Document
 from persian.numbers import DASH, rial_in_words
 from reports.domain.prices import Prices
-from reports.domain.wording.support import budget_sentences
 from reports.domain.wording.words import Words
 
 

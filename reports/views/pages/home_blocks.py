@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from actionplans.domain.budget.money import Sums
+from actionplans.domain.budget.support_words import in_kind_note
 from council.models import Institution
 from persian.cities import city_name
 from persian.numbers import rial_in_words
@@ -17,7 +18,6 @@ from reports.domain.reading.home_reading import HomeRows
 from reports.domain.reading.reading import round_of
 from reports.domain.wording.addresses import Addresses
 from reports.domain.wording.firms import firms_words, response_rate, tables_of
-from reports.domain.wording.support import in_kind_note
 from reports.domain.wording.words import Words, sentence
 from reports.views.pages.money import in_unit, institution_url, unit_for
 from reports.views.pages.year.year_detail import fact

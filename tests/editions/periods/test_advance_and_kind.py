@@ -216,5 +216,5 @@ def test_pages_do_not_call_kind_paid(in_kind, page):
 
 
 def test_pages_give_the_part_in_kind(advance, in_kind):
-    assert "including 2.35 billion rials in kind" in open_public("/en/progress/1403/plans/1/").text
+    assert "including 2.35 in kind, of" in open_public("/en/progress/1403/plans/1/").text
     assert "Provided in kind" in open_public("/en/progress/compare/").text

@@ -8,11 +8,11 @@ from typing import Any, Self
 from django.utils.translation import gettext as _
 
 from actionplans.domain.budget.money import grouped, recorded_paid
+from actionplans.domain.budget.support_words import KIND_TITLES
 from documents.cells import Cell, figure
 from editions.documents.outputs.reader import Reader
 from editions.domain.labels import is_before_schema_11, is_before_schema_15
 from editions.domain.payments import line_amounts, separates_kinds
-from reports.domain.wording.support import KIND_TITLES
 from reports.domain.wording.words import Words
 from reports.views.pages.money import as_decimal, in_unit, is_too_small, unit_for
 

@@ -6,13 +6,13 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from actionplans.domain.budget.money import Sums
+from actionplans.domain.budget.support_words import advance_notes, in_kind_note
 from actionplans.models import Funding
 from core.charts.bars import meter
 from persian.numbers import DASH, rial, rial_in_words, with_percent_sign
 from reports.domain.reading.reading import YearRows
 from reports.domain.unrecorded_years import is_unrecorded
 from reports.domain.wording.addresses import Addresses
-from reports.domain.wording.support import advance_notes, in_kind_note
 from reports.domain.wording.words import Words
 from reports.registries.year_notices import workbooks_of_day
 from reports.views.pages.money import paid_of_budget, share
