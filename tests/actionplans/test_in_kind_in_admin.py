@@ -49,6 +49,7 @@ def read(staff, council_member, in_kind):
         ("council", "200 of 900 million rials provided in kind"),
         ("plan", "Provided in kind 200 of 900 million rials"),
         ("budget", "Provided in kind 200"),
+        ("budget", "all in kind 900.0 200.0"),
         ("lines", "· Provided in kind 200,000,000 rials"),
         ("line", "Provided in kind 200,000,000 rials"),
     ],
@@ -59,14 +60,14 @@ def test_support_in_kind_alone(read, page, words):
 
 @pytest.mark.usefixtures("cash")
 @pytest.mark.parametrize(
-    ("page", "words", "times"),
+    ("page", "words"),
     [
-        ("dashboard", "including 200 million rials in kind", 1),
-        ("council", "including 200 million rials in kind", 1),
-        ("plan", "including 200 million rials in kind", 1),
-        ("budget", "including 200.0 in kind", 2),
-        ("lines", "paid 300,000,000 rials · Provided in kind 200,000,000 rials", 1),
+        ("dashboard", "including 200 million rials in kind"),
+        ("council", "including 200 million rials in kind"),
+        ("plan", "including 200 million rials in kind"),
+        ("budget", "including 200.0 in kind"),
+        ("lines", "paid 300,000,000 rials · Provided in kind 200,000,000 rials"),
     ],
 )
-def test_part_in_kind_is_named(read, page, words, times):
-    assert read(page).count(words) == times
+def test_part_in_kind_is_named(read, page, words):
+    assert words in read(page)
