@@ -9,7 +9,7 @@ from actionplans import services
 from actionplans.models import IndicatorReading, ProgressEntry
 from actionplans.services import returns
 from tests.actionplans.lead_files import HEAD_ROW, as_file, build_year, collect, download, fill
-from tests.actionplans.progress_files import answer, boxes, confirm, import_url, press_import, tick_all, undo
+from tests.actionplans.progress_files import answer, boxes, confirm, import_url, press_import, tick_all, undo, upload
 from tests.simulation.browser import Browser
 from tests.support import build
 
@@ -101,6 +101,13 @@ def test_added_column_of_words_is_asked_about(clerk, sheet):
     assert questions(send(clerk, book))
 
 
+def test_hidden_column_of_figures_asks_nothing(clerk, sheet):
+    book = sheet(Survey=[30])
+    add_column(book["Progress"], "Helper", 55)
+    book["Progress"].column_dimensions["M"].hidden = True
+    assert not questions(send(clerk, book))
+
+
 def test_added_remarks_ask_nothing(clerk, sheet):
     book = sheet(Survey=[30], Buyers=[12])
     add_column(book["Progress"], "ملاحظات", "با هماهنگی اتحادیه در ۲ نوبت", "۲ جلسه")
@@ -171,6 +178,19 @@ def test_without_numbers_another_activitys_figure_is_no_reference(clerk, sheet, 
     type_over(book, "Progress", 55)
     book["Progress"].delete_cols(4)
     assert len(questions(send(clerk, book))) == 1
+
+
+def test_figure_typed_in_both_columns_asks_nothing(clerk, sheet):
+    book = sheet(Survey=[55])
+    type_over(book, "Progress", 55)
+    assert not questions(send(clerk, book))
+
+
+def test_offices_own_column_of_earlier_figures_asks_nothing(clerk):
+    rows = [["Plan", "Activity", "Before", "Progress"], ["Market", "Survey", 25, 40]]
+    matching = upload(clerk, rows, column="Progress").form(button=("act", "match")).submit({"act": "match"})
+    confirm(answer(matching, {"column-0-2": "last_reported"}))
+    assert reports() == [(40,)]
 
 
 def test_old_reference_asks_nothing(clerk, sheet, plan, supervisor):
@@ -282,6 +302,14 @@ def test_replaced_obstacle_does_not_return_next_month(clerk, sheet):
     preview = send(clerk, fill(book, Survey=[40]))
     confirm(preview, month(preview, "collected"))
     assert reports("obstacle") == [(40, "")]
+
+
+def test_unticked_row_is_offered_again(clerk, sheet):
+    book = sheet(Survey=[30, WORK], Fair=[20])
+    first = send(clerk, book)
+    confirm(first, {boxes(first, "tick")[0]: ""})
+    confirm(send(clerk, book))
+    assert reports("narrative") == [(30, WORK), (20, "")]
 
 
 def test_old_text_without_a_figure_holds_up_nothing(clerk, sheet, plan):

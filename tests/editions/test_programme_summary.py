@@ -59,6 +59,11 @@ def test_office_without_a_survey(client, plan):
         assert empty not in text
 
 
+def test_year_without_reports_has_no_dangling_dash(client):
+    work()
+    assert "In progress –" not in only_page(client.get(URL))
+
+
 def test_every_begun_year_has_a_row(plan):
     Cluster.objects.update(years=THIS_YEAR - 1401 + 2)
     build.year(THIS_YEAR + 1)

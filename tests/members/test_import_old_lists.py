@@ -47,6 +47,36 @@ def test_edited_contact_does_not_hold_up_new_rows(send, staff):
     assert dict(Firm.objects.values_list("name", "contact_person")) == {"Looms": "Mina", "Dyes": "Reza Nouri"}
 
 
+def test_renamed_firm_is_known_by_its_former_name(send, staff):
+    send(LOOMS[:2], heads=HEADS[:2]).press("write").press("approve")
+    edit_member(firm=looms(), values={"name": "Karun Textile"}, by=staff, seen=looms().row_version)
+    later = send(LOOMS[:2], heads=HEADS[:2])
+    assert "open its page: Name of the firm." in later.items("skipped")[0]
+
+
+def test_own_export_names_no_former_member(send, staff):
+    firm = build_firms.firm("Looms")
+    leave_cluster(firm=firm, by=staff, reason="Closed")
+    exported = send([firm.tracking_code, "Looms"], heads=["Tracking code", "Company"])
+    assert exported.form("write") is not None
+    assert "Former members" not in exported.text()
+
+
+def test_shop_with_a_former_members_licence_is_not_approved_with_the_rest(send, staff):
+    imported = send(["Looms", "123456"], ["Dyes", "654321"], heads=["Company", "Licence number"]).press("write")
+    former = build_firms.firm("Old name", legal_kind="guild", licence_number="123456")
+    leave_cluster(firm=former, by=staff, reason="Closed")
+    imported.press("approve")
+    assert list(Firm.objects.active().values_list("name", flat=True)) == ["Dyes"]
+
+
+def test_file_that_brought_the_firm_goes_even_if_its_page_shows_nothing(send, staff):
+    send(LOOMS).press("write")
+    ImportJob.objects.update(preview=[], findings={})  # as for a row beyond the first twenty
+    erase_contact(firm=looms(), details=[NAME], by=staff)
+    assert ImportJob.objects.get().file is None
+
+
 def test_preview_links_to_rejoining(send, staff):
     send(LOOMS).press("write").press("approve")
     leave_cluster(firm=looms(), by=staff, reason="Closed")

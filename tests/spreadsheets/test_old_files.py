@@ -328,6 +328,45 @@ def test_deleted_seat_does_not_return_with_a_further_column(desk):
     assert subjects(upload(desk, "seats", [[*heads, "نهاد"], [*row, TVTO]])) == {"earlier"}
 
 
+def test_reversed_payment_of_another_day_asks_nothing(desk):
+    import_first(desk, "payments")
+    CASES["payments"].asked["reversed"](get_user(desk))
+    assert upload(desk, "payments", [CASES["payments"].rows()[0], [7, "1403/10/07", 13_000_000]]).questions == {}
+
+
+def test_reversed_dues_are_asked_about_whatever_year_the_row_names(desk):
+    import_first(desk, "dues")
+    build_dues.fees(1404)
+    CASES["dues"].asked["reversed"](get_user(desk))
+    heads, row = CASES["dues"].rows()
+    assert subjects(upload(desk, "dues", [[*heads, "سال"], [*row, 1404]])) == {"earlier"}
+
+
+def test_erased_learner_does_not_return_with_a_fuller_list(desk):
+    upload(desk, "people", [["نام"], ["سارا کریمی"]]).write()
+    erase_learner(learner=last(Learner), by=get_user(desk))
+    assert subjects(upload(desk, "people")) == {"earlier"}
+
+
+def test_next_term_of_a_seated_person_is_no_old_row(desk):
+    import_first(desk, "seats")
+    Seat.objects.update(valid_to=last(Seat).valid_from)
+    heads, row = CASES["seats"].rows()
+    assert upload(desk, "seats", [heads, [*row[:-1], "1404/10/05"]]).questions == {}
+
+
+def test_new_namesake_is_no_old_row(desk):
+    import_first(desk, "seats")
+    heads, row = CASES["seats"].rows()
+    assert upload(desk, "seats", [heads, row, row]).choose("another").questions == {}
+
+
+def test_replacing_a_draft_is_asked_once(desk):
+    import_first(desk, "plans")
+    last(Activity).delete()
+    assert subjects(upload(desk, "plans")) == {"existing"}
+
+
 def test_fuller_list_does_not_bring_back_who_withdrew(desk):
     upload(desk, "people", [["نام"], ["سارا کریمی"]]).write()
     withdraw(enrolment=last(Enrolment))

@@ -1,4 +1,4 @@
-"""A course's list names somebody who has withdrawn, was erased, or lost a detail that an earlier list gave them."""
+"""A course's list names somebody who has withdrawn, or was erased."""
 
 from django.utils.translation import gettext as _
 
@@ -25,14 +25,13 @@ class EarlierPeople:
 
     def may_add(self, person: Person) -> bool:
         """False only if the user chose to skip the row."""
-        is_new = self.course.is_open and person.entry is None
-        if not (is_new or person.adds_contact or person.adds_firm):
+        if person.entry or not self.course.is_open:
             return True
         name = name_key(person.full_name)
         by_name: Identity = (self.course.pk, name)
         by_details: Identity = (*by_name, *person.contacts, person.code, person.firm_name)
         # A fuller list has more details than the first. The name alone tells, unless it may be that of a namesake.
-        is_told_by_name = is_new and name not in self.enrolled_names
+        is_told_by_name = name not in self.enrolled_names
         identities = [by_details, by_name] if is_told_by_name else [by_details]
         ending = ""
         if is_told_by_name and name in self.withdrawn_names:

@@ -37,10 +37,11 @@ def years_table(years: list[int], rows: list[Compared], words: Words) -> dict[st
             return [name, quiet(_("Not recorded in this portal.")), "", "", *amounts.cells(None), ""]
         panel = comparison.panel(row, words)
         mark = ["k", _("Sample")] if is_mixed and row.is_sample else ""
-        state = quiet(comparison.column(row, words)["state"])
+        state = comparison.column(row, words)["state"]
+        details = quiet(" – ".join(map(str, filter(None, [state, panel["text"]]))))
         return [
             name,
-            join(strong(panel.get("heading", "")), beside(state, quiet("–"), quiet(panel["text"]), mark)),
+            join(strong(panel.get("heading", "")), beside(details, mark)),
             bar(row),
             figure(words.figure(row.plans)),
             *amounts.cells({key: getattr(row, key) for key in AMOUNTS}),
