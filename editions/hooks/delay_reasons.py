@@ -9,12 +9,11 @@ from django.urls import reverse
 
 from actionplans.models import ProgressEntry
 from council.models import ProgramYear
-from editions.domain.withheld import masked_note
+from editions.domain.withheld import PREFILLED, masked_note, quotes_any, read_retracted_texts
 from editions.models import EditionNote, YearEdition
 from filing.withholding import Withheld
 
 Row = dict[str, Any]
-TEXTS = ("obstacle", "corrective_action")
 
 
 def published_reasons(year: ProgramYear, day: dt.date) -> dict[int, Row]:
@@ -26,7 +25,9 @@ def published_reasons(year: ProgramYear, day: dt.date) -> dict[int, Row]:
         return {}
     source = {"as_of": report["as_of"], "url": reverse("editions:edition_detail", args=[year.year, report["number"]])}
     notices = withheld_texts(year)
-    return {int(note["subject"].partition("/")[2]): masked_note(note, notices) | source for note in notes}
+    retracted = read_retracted_texts(year)
+    standing = [note for note in notes if not quotes_any(note["reason"], note["corrective_action"], retracted)]
+    return {int(note["subject"].partition("/")[2]): masked_note(note, notices) | source for note in standing}
 
 
 @lru_cache(maxsize=32)
@@ -41,7 +42,7 @@ def withheld_texts(year: ProgramYear) -> dict[str, str]:
     reports = ProgressEntry.objects.filter(activity__plan__year=year).exclude(obstacle="", corrective_action="")
     withheld = Withheld()
     notices: dict[str, str] = {}
-    for report in reports.values("pk", *TEXTS):
+    for report in reports.values("pk", *PREFILLED):
         if notice := withheld.text_notice(ProgressEntry, report["pk"]):
-            notices |= {report[name]: notice for name in TEXTS if report[name]}
+            notices |= {report[name]: notice for name in PREFILLED if report[name]}
     return notices

@@ -3,10 +3,14 @@
 import json
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from actionplans.models import Verification
+from editions.domain import todo
 from editions.domain.differences import differences
+from editions.domain.todo import missing_of
+from editions.hooks.delay_reasons import published_reasons
 from editions.models import YearEdition
 from editions.services import freeze_edition
 from editions.services.verifying.histories import history_faults, report_faults
@@ -16,6 +20,7 @@ from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cheap_files")]
 WORDS = "Zqwords of Reza"
+OBSTACLE = "Reza Ahmadi took the moulds from the shop"
 PHONE = "09165550177"
 
 
@@ -47,6 +52,62 @@ def test_later_version_drops_the_words(client, made, returned):
     assert WORDS not in client.get(reverse("editions:edition_changes", args=[1403, 2])).text
     assert YearEdition.objects.get(pk=first.pk).document == first.document
     assert [*history_faults(first), *history_faults(second)] == []
+
+
+def quoting_draft(made, **fields):
+    draft = build_editions.draft(made, **fields)
+    draft.notes.filter(subject="1403/1").update(reason=f"{OBSTACLE}. We are replacing them.")
+    return draft
+
+
+@pytest.fixture
+def obstacle(made):
+    return build.entry(made.waiting.activity, 11, obstacle=OBSTACLE, returned="No evidence")
+
+
+def test_reason_that_quotes_a_withdrawn_report_is_asked_for_again(made, obstacle):
+    draft = quoting_draft(made)
+    assert missing_of(draft) == []
+    withdraw(obstacle)
+
+    [task] = missing_of(draft)
+
+    assert "taken back" in task
+    with pytest.raises(ValidationError):
+        freeze_edition(edition=draft, by=made.facilitator)
+
+
+def test_optional_reason_loses_the_quotation(made, obstacle, monkeypatch):
+    monkeypatch.setattr(todo, "predates_portal", lambda year: True)
+    draft = quoting_draft(made)
+    withdraw(obstacle)
+    document = freeze_edition(edition=draft, by=made.facilitator).document
+    assert OBSTACLE not in document
+    assert "We are replacing them." in document
+
+
+def test_inherited_obstacle_may_be_quoted(made, obstacle):
+    withdraw(obstacle)
+    build.entry(made.waiting.activity, 12, obstacle=f"{OBSTACLE} in spring", verified=12)
+    assert f"{OBSTACLE}. We" in freeze_edition(edition=quoting_draft(made), by=made.facilitator).document
+
+
+def test_word_for_none_is_no_quotation(made):
+    withdraw(build.entry(made.waiting.activity, 11, corrective_action="ندارد"))
+    draft = build_editions.draft(made)
+    draft.notes.update(corrective_action="ندارد")
+    assert missing_of(draft) == []
+
+
+def test_published_quotation_stays_only_in_its_own_report(client, made, obstacle):
+    build_editions.publish(freeze_edition(edition=quoting_draft(made), by=made.facilitator))
+    assert 1 in published_reasons(made.year, made.year.end)
+    withdraw(obstacle)
+    assert list(published_reasons(made.year, made.year.end)) == [2]
+
+    build_editions.publish(build_editions.frozen(made, erratum="A report was withdrawn"))
+
+    assert OBSTACLE not in client.get(reverse("editions:edition_changes", args=[1403, 2])).text
 
 
 def test_replaced_words_are_left_out(made):

@@ -3,6 +3,7 @@
 import csv
 import json
 from io import BytesIO
+from types import SimpleNamespace
 
 import pytest
 from jsonschema import Draft202012Validator
@@ -11,6 +12,8 @@ from pypdf import PdfReader
 
 from actionplans.services.line_payments import reverse_whole_payment
 from editions.documents.interim.caption import caption
+from editions.documents.outputs.report.amount_columns import AmountColumns
+from editions.domain.document import schemas
 from editions.domain.document.schemas import schema_text
 from editions.hooks.named_records import names_budget_line
 from tests.editions.periods.build_periods import (
@@ -151,6 +154,18 @@ def test_annual_report_labels_the_advance(advance, output):
     printed = annual_output(output, document_of(SPRING), "en")
 
     assert f"{ADVANCE}: 300 million rials." in " ".join(texts_in(printed))
+
+
+@pytest.mark.parametrize(("schema", "unit"), [(14, "million rials"), (15, "billion rials")])
+def test_earlier_report_keeps_the_unit_of_its_approved_amount(schema, unit):
+    total = {"approved": 900 * MILLION, "paid": 1104 * MILLION, "paid_in_kind": 0}
+    document = {"schema": getattr(schemas, f"SCHEMA_{schema}"), "money": {"total": total}}
+    assert AmountColumns.of(SimpleNamespace(document=document, words=None)).unit_name == unit
+
+
+def test_history_does_not_head_kind_as_paid(in_kind):
+    heads = open_public("/en/progress/1403/plans/1/history/").tree.xpath("//th[@class='n']/text()")
+    assert {"Paid", "Provided in kind"} & set(map(str.strip, heads)) == {"Provided in kind"}
 
 
 def test_schema_allows_an_advance(advance):

@@ -31,9 +31,12 @@ class AmountColumns:
     def of(cls, reader: Reader, *, in_rials: bool = False) -> Self:
         document = reader.document
         total = document["money"]["total"]
+        paid = (
+            0 if is_before_schema_15(document) else total["paid"]
+        )  # earlier, the approved amount alone chose the unit
         return cls(
             reader.words,
-            largest=0 if in_rials else max(total["approved"] or 0, total["paid"] or 0),
+            largest=0 if in_rials else max(total["approved"] or 0, paid or 0),
             separates_kinds=separates_kinds(document),
             prints_zero_paid=is_before_schema_11(document),
             prints_small_decimals=is_before_schema_15(document),
