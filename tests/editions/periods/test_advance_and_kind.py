@@ -13,7 +13,7 @@ from pypdf import PdfReader
 from actionplans.services.line_payments import reverse_whole_payment
 from editions.documents.interim.caption import caption
 from editions.documents.outputs.report.amount_columns import AmountColumns
-from editions.domain.document import schemas
+from editions.domain.document.building import SCHEMA_14, SCHEMA_15
 from editions.domain.document.schemas import schema_text
 from editions.hooks.named_records import names_budget_line
 from tests.editions.periods.build_periods import (
@@ -156,10 +156,10 @@ def test_annual_report_labels_the_advance(advance, output):
     assert f"{ADVANCE}: 300 million rials." in " ".join(texts_in(printed))
 
 
-@pytest.mark.parametrize(("schema", "unit"), [(14, "million rials"), (15, "billion rials")])
+@pytest.mark.parametrize(("schema", "unit"), [(SCHEMA_14, "million rials"), (SCHEMA_15, "billion rials")])
 def test_earlier_report_keeps_the_unit_of_its_approved_amount(schema, unit):
     total = {"approved": 900 * MILLION, "paid": 1104 * MILLION, "paid_in_kind": 0}
-    document = {"schema": getattr(schemas, f"SCHEMA_{schema}"), "money": {"total": total}}
+    document = {"schema": schema, "money": {"total": total}}
     assert AmountColumns.of(SimpleNamespace(document=document, words=None)).unit_name == unit
 
 
