@@ -7,6 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from actionplans import services
 from actionplans.admin.budget.rows import Totals
+from actionplans.domain.budget.money import Sums
 from actionplans.models import Payment
 from tests.actionplans.build_desk import PDF
 from tests.actionplans.build_money import approved_funding, approved_plan, closed_year_plan
@@ -17,6 +18,7 @@ pytestmark = pytest.mark.django_db
 BUDGET = "/en/admin/actionplans/budget/"
 PAY = f"{BUDGET}payment/?year=1403"
 MILLION = 1_000_000
+CASH = Sums(paid=2 * MILLION, paid_cash=2 * MILLION)
 
 
 def payment(line, amount="400,000", **more):
@@ -31,8 +33,8 @@ def test_totals_count_approved_lines_and_standing_payments(desk, staff):
     approved_funding(2 * MILLION, kind="in_kind")
     approved_funding(70 * MILLION, plan=approved_plan(year=build.year(1402, state="closed")))
     page = desk.get(BUDGET)
-    assert [row.totals for row in page.context["rows"]] == [Totals(8, 8, 2, 6), Totals(2, 2, None, 2)]
-    assert page.context["totals"] == Totals(10, 10, 2, 8)
+    assert [row.totals for row in page.context["rows"]] == [Totals(8, 8, 2, 6, CASH), Totals(2, 2, None, 2, Sums())]
+    assert page.context["totals"] == Totals(10, 10, 2, 8, CASH)
     assert "20.0%" in page.text
 
 
@@ -41,7 +43,7 @@ def test_stopped_line_leaves_nothing(desk, staff):
     build.payment(line, 2 * MILLION)
     services.end_funding(funding=line, reason="No funds", by=staff)
     page = desk.get(BUDGET)
-    assert page.context["totals"] == Totals(8, 8, 2, 0)
+    assert page.context["totals"] == Totals(8, 8, 2, 0, CASH)
     assert "Payments ended" in page.text
     assert PAY not in page.text
     assert "anything left to pay" in desk.get(PAY).text
@@ -51,7 +53,10 @@ def test_unapproved_budget_is_not_zero(desk):
     approved_plan()
     build.funding(build.plan(), pledged=3 * MILLION)
     page = desk.get(BUDGET)
-    assert [row.totals for row in page.context["rows"]] == [Totals(None, None, None, None), Totals(3, None, None, None)]
+    assert [row.totals for row in page.context["rows"]] == [
+        Totals(None, None, None, None, Sums()),
+        Totals(3, None, None, None, Sums()),
+    ]
     assert page.text.count("Pledged, not yet approved") == 1
 
 

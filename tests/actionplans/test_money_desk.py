@@ -187,9 +187,9 @@ def test_the_list_sums_what_the_filters_leave_over(desk, funding):
     def sums(query):
         return desk.get(f"{reverse(LIST)}?{query}").context_data["sums"]
 
-    assert sums("") == {"pledged": 1_000_075, "approved": 1_000_070, "paid": 307}
-    assert sums("year=1403") == {"pledged": 1_000_005, "approved": 1_000_000, "paid": 300}
-    assert sums("kind__exact=in_kind") == {"pledged": 5, "approved": None, "paid": None}
+    assert sums("") == {"pledged": 1_000_075, "approved": 1_000_070, "cash": 307, "in_kind": None}
+    assert sums("year=1403") == {"pledged": 1_000_005, "approved": 1_000_000, "cash": 300, "in_kind": None}
+    assert sums("kind__exact=in_kind") == {"pledged": 5, "approved": None, "cash": None, "in_kind": None}
     assert sums(f"institution__id__exact={other.institution_id}") == {"pledged": 70, "approved": 70, "paid": 7}
 
 
