@@ -190,7 +190,8 @@ def test_the_list_sums_what_the_filters_leave_over(desk, funding):
     assert sums("") == {"pledged": 1_000_075, "approved": 1_000_070, "cash": 307, "in_kind": None}
     assert sums("year=1403") == {"pledged": 1_000_005, "approved": 1_000_000, "cash": 300, "in_kind": None}
     assert sums("kind__exact=in_kind") == {"pledged": 5, "approved": None, "cash": None, "in_kind": None}
-    assert sums(f"institution__id__exact={other.institution_id}") == {"pledged": 70, "approved": 70, "paid": 7}
+    of_other = sums(f"institution__id__exact={other.institution_id}")
+    assert of_other == {"pledged": 70, "approved": 70, "cash": 7, "in_kind": None}
 
 
 @pytest.mark.parametrize("amount", [1, 3])
