@@ -12,8 +12,8 @@ from accounts.forms.contact_erasure import ContactErasureForm
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from core.admin.record_parts import admin_url
-from council.models import Seat
-from council.services.seat_erasure import erase_seat_contacts, find_addresses, find_own_seats
+from council.models import Comment, Seat
+from council.services.seat_erasure import COMMENTS, erase_seat_contacts, find_addresses, find_own_seats
 from persian.direction import contact
 
 MAY_ERASE = "council.change_seat"
@@ -22,7 +22,10 @@ MAY_ERASE = "council.change_seat"
 @for_who_may(MAY_ERASE)
 def seat_erase(request: HttpRequest, object_id: int) -> HttpResponse:
     seat = get_object_or_404(Seat, pk=object_id)
-    labels = {address: contact(address) for address in find_addresses(find_own_seats(seat))}
+    own = find_own_seats(seat)
+    labels = {address: contact(address) for address in find_addresses(own)}
+    if seat.user_id is None and Comment.objects.filter(seat__in=own).exists():
+        labels[COMMENTS] = _("Comments on agenda items (what was added to the minutes stays there)")
 
     def require_details() -> None:
         if not labels:
@@ -40,7 +43,7 @@ def seat_erase(request: HttpRequest, object_id: int) -> HttpResponse:
             _("Earlier backups do not change."),
         ],
         check=require_details,
-        form_class=partial(ContactErasureForm, labels=labels, ticked=find_addresses([seat.pk])),
+        form_class=partial(ContactErasureForm, labels=labels, ticked=[*find_addresses([seat.pk]), COMMENTS]),
         perform=partial(erase_seat_contacts, seat=seat, by=signed_in_user(request)),
         button=_("Remove permanently"),
         is_final=True,

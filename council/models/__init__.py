@@ -4,10 +4,11 @@ from council.models.agent import InstitutionAgent
 from council.models.ballot import Ballot, BallotPaper, MailRule
 from council.models.brand import BrandVersion
 from council.models.cluster import Cluster, ProgramYear, Section
+from council.models.comment import Comment
 from council.models.decision import Decision
 from council.models.followup import ActionItem, Agreement
 from council.models.institution import CouncilRule, Institution, Seat
-from council.models.invitation import Comment, EditorDraft, Invitation
+from council.models.invitation import EditorDraft, Invitation
 from council.models.meeting import AgendaItem, Attendance, Interest, Meeting, Remark
 from council.models.minutes import Correction, Minutes, TakenBackMinutes
 from council.models.office import SitePage

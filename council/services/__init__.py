@@ -6,7 +6,8 @@ every refusal is a ValidationError that a person can read.
 
 from council.services.agendas import carry_over, drop_item, move_item
 from council.services.ballots import answer_ballot, close_ballot, propose_by_mail, send_ballot
-from council.services.comments import answer_by_link, answer_invitation, drop_comment, take_over_comment, write_comment
+from council.services.comment_remarks import take_over_comment
+from council.services.comments import answer_by_link, answer_invitation, drop_comment, write_comment
 from council.services.decisions import (
     VOTES,
     adopt_decision,

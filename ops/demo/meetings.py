@@ -6,13 +6,15 @@ from contextlib import contextmanager
 from typing import Any
 
 from actionplans import services as plan_services
-from actionplans.models import Funding, PlanProposal
+from actionplans.models import ActionPlan, Funding, PlanProposal
+from actionplans.services.proposals import propose_budgets
 from council import services
 from council.models import ActionItem, AgendaItem, Decision, Meeting, ProgramYear, Seat
 from council.services.tabling import next_number
 from editions.models import YearEdition
 from editions.services.publishing import propose_edition
 from ops.demo import dates
+from ops.demo.comments import comment_on_plans
 from ops.demo.context import Demo
 from ops.demo.progress import BEHIND, content_of, pace_of, trouble_of
 from persian import jalali
@@ -137,14 +139,19 @@ def propose_more_time(demo: Demo, meeting: Meeting) -> None:
 
 
 def call_next_meeting(demo: Demo) -> None:
-    """No plan is on its agenda, because a plan that waits for a decision cannot be changed again."""
+    """It is to approve next year's plans. No running plan is on its agenda: such a plan could not be changed again."""
+    by = demo.user("facilitator")
     with demo.on(demo.days_ago(1), hour=16):
         meeting = new_meeting(demo, dates.next_week(demo.today))
         add_item(demo, meeting, Kind.REPORT, "progress")
         propose_annual_report(demo, meeting)
         propose(demo, meeting, "working group")
-        add_item(demo, meeting, Kind.OPINION, "drafts", year=demo.years[-1])
-    services.move_meeting(meeting=meeting, state=State.CALLED, by=demo.user("facilitator"))
+        decision = propose(demo, meeting, "plans", year=demo.years[-1])
+        plans = list(ActionPlan.objects.filter(year__year=demo.years[-1]).order_by("number"))
+        plan_services.propose_plans(decision=decision, plans=plans, by=by)
+        propose_budgets(decision=decision, plans=plans, by=by)
+    services.move_meeting(meeting=meeting, state=State.CALLED, by=by)
+    comment_on_plans(demo, decision.agenda_item, plans)
 
 
 def fail_one_invitation(demo: Demo) -> None:

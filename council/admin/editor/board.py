@@ -58,7 +58,11 @@ class DecisionLine:
     @cached_property
     def subject(self):
         """The linked items of a proposal, or what a decision approved."""
-        return self.review.subject if self.is_undecided else approved_items(self.decision)
+        return self.review.linked.items if self.is_undecided else approved_items(self.decision)
+
+    @property
+    def overviews(self):
+        return self.review.linked.overviews if self.is_undecided else []
 
     @property
     def shows_text(self):
@@ -208,6 +212,10 @@ class ItemLine:
     @property
     def has_details(self):
         return is_typed(cell for name, cell in self.cells.items() if name not in ("text", "said", "why", "notes"))
+
+    @property
+    def has_new_comments(self):
+        return any(not comment.is_read for comment in self.comments)
 
     @property
     def shows_remarks(self):

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from council.domain.calling.proposals import subject_of
+from council.domain.calling.proposals import draft_key, draft_of, subject_of
 from council.models import Invitation, Meeting
 from council.models.cluster import in_language
 from council.registries import subjects
@@ -83,6 +83,11 @@ def link_changes(former: Former, proposal: Any) -> list[subjects.Change]:
     return subjects.changes(sent["subject"], subject_of(proposal)) if sent else []
 
 
+def have_drafts_changed(former: Former, item: Any) -> bool:
+    sent = (former.proposals or {}).get(draft_key(item), {}).get("subject", [])
+    return bool(subjects.changes(sent, draft_of(item)))
+
+
 def hours(meeting: Meeting | Former) -> str:
     """«10:30», or «10:30 to 12:00» where an end is planned."""
     begin, end = (localised(f"{time:%H:%M}") if time else "" for time in (meeting.starts_at, meeting.ends_at))
@@ -96,6 +101,7 @@ def agenda_lines(former: Former, agenda: list[Any]) -> list[str]:
     now = kept(agenda)
     before, after = {row[0]: row for row in former.agenda}, {row[0]: row for row in now}
     relinked = {item.pk for item in agenda if any(link_changes(former, one) for one in item.proposals)}
+    relinked |= {item.pk for item in agenda if have_drafts_changed(former, item)}
     changed = [row for row in now if row[0] in before and (row != before[row[0]] or row[0] in relinked)]
     named = [
         (_("Added to the agenda: %(item)s"), [row for row in now if row[0] not in before]),

@@ -1,8 +1,8 @@
 """The signed links by which a member answers an invitation without signing in.
 
 A link names the meeting, the seat and the person that it was sent to, so it answers for nobody else: neither for a
-successor in the seat, nor from a mistyped address. It takes answers until the meeting begins, and opens the shared
-papers until the minutes are final.
+successor in the seat, nor from a mistyped address. It takes answers and comments until the meeting begins, and
+opens the shared papers until the minutes are final.
 """
 
 import datetime as dt
@@ -17,7 +17,8 @@ from accounts.domain.links import Claim, Holder, LinkRefusedError, PersonalLink,
 from council.domain.addresses import absolute
 from council.domain.calendar import has_begun
 from council.domain.calling.guests import Guest, people_on
-from council.models import Invitation, Meeting, MeetingFile
+from council.models import Comment, Invitation, Meeting, MeetingFile
+from council.models.meeting import confidential_until_of
 from persian.jalali import today
 
 SALT = "council.answer"  # of the links of release 0.2.0
@@ -46,6 +47,12 @@ class Invited:
         if has_seat and self.meeting.state in (Meeting.State.CALLED, Meeting.State.HELD):
             return MeetingFile.objects.for_invitees().filter(meeting=self.meeting)
         return MeetingFile.objects.none()
+
+    def comments(self) -> QuerySet[Comment]:
+        """A link can be forwarded, so it shows only what was sent through it, and nothing on a confidential item."""
+        sent = Comment.objects.filter(agenda_item__meeting=self.meeting, seat__in=self.guest.seats)
+        dated = sent.filter(came_by=Comment.Way.LINK).alias(closed_until=confidential_until_of("agenda_item__"))
+        return dated.filter(closed_until__isnull=True)
 
     def paper_links(self) -> list[tuple[MeetingFile, str]]:
         """Each paper with the URL that opens it for this person."""

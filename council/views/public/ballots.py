@@ -44,6 +44,7 @@ def ballot_answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
         "ballot": paper.ballot,
         "decision": paper.ballot.decision.open_to_members(),
         "linked": shown_subject(paper.ballot),
+        "own_institutions": {paper.seat.institution_id} - {None},
         "form": form,
     }
     return render(request, "council/ballot.html", context, status=REFUSED if form.errors else 200)

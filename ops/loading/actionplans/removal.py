@@ -2,6 +2,7 @@
 
 from django.db.models import F, Q
 
+from actionplans.domain.linked_items import plan_key
 from actionplans.models import (
     ActionPlan,
     Activity,
@@ -24,7 +25,7 @@ from actionplans.models import (
     Verification,
 )
 from core.db.bulk_history import delete_with_history
-from council.models import Decision, ProgramYear
+from council.models import Comment, Decision, ProgramYear
 from ops.loading.council import reopen_years
 
 
@@ -46,6 +47,7 @@ def remove_plans():
     MonthLock.objects.filter(year__in=years).erase_sample()
     delete_with_history(Activity.objects.filter(plan__in=plans))
     delete_with_history(Indicator.objects.filter(plan__in=plans))
+    Comment.objects.filter(topic__in=[plan_key(pk) for pk in plans.values_list("pk", flat=True)]).delete()
     count = plans.count()
     delete_with_history(plans)
     reopen_years(years)
