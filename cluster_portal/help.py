@@ -40,6 +40,7 @@ SECTIONS = [
         {
             "seats": gettext_lazy("Seats and institutions"),
             "calling": gettext_lazy("Calling a meeting"),
+            "comments": gettext_lazy("Proposals and members’ comments"),
             "meeting": gettext_lazy("Running a meeting on one screen"),
             "decisions": gettext_lazy("Decisions, quorum and votes"),
             "minutes": gettext_lazy("Minutes, corrections and action items"),

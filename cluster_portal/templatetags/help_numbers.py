@@ -4,6 +4,7 @@ from django import template
 from django.conf import settings
 
 from accounts.services import drafts, retention
+from council.services import link_comments
 from handover.services.pack import jobs as full_exports
 from members.domain.surveys import suppression
 from members.services import exports, imports
@@ -27,6 +28,7 @@ def help_number(name: str) -> str:
         "import_rows": Importer.most,
         "import_members": limits.MAX_ROWS,
         "import_learners": people.MOST_ROWS,
+        "link_comments": link_comments.MOST_COMMENTS,
         "preview_hours": wizard.KEPT_FOR // 3600,
         "row_firms": suppression.LEAST_FIRMS,
         "total_firms": suppression.LEAST_TOTAL,

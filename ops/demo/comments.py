@@ -13,7 +13,8 @@ from ops.demo.context import Demo
 
 def comment_on_plans(demo: Demo, item: AgendaItem, plans: list[ActionPlan]) -> None:
     """Two members without an account: one writes through her link about a plan, the other phones about them all."""
-    writer, caller, *_others = [guest for guest in guests_of(item.meeting) if guest.account is None][::-1]
+    guests = sorted(guests_of(item.meeting), key=lambda guest: (guest.account is None, bool(guest.institutions)))
+    *_others, caller, writer = guests
     plan = next((plan for plan in plans if plan.lead_id in writer.institutions), plans[0])
     key = plan_key(plan.pk)
     comment_by_link(

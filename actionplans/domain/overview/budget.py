@@ -176,8 +176,11 @@ def split(lines: Iterable[BudgetLine]) -> tuple[int, int]:
 
 
 def describe_share(lines: Iterable[BudgetLine]) -> str:
+    return describe_amounts(*split(lines))
+
+
+def describe_amounts(cash: int, in_kind: int) -> str:
     """“2 billion rials in cash and 300 million rials in kind”, without the one that is 0."""
-    cash, in_kind = split(lines)
     amounts = {"cash": rial_in_words(cash), "in_kind": rial_in_words(in_kind)}
     if cash and in_kind:
         return _("%(cash)s in cash and %(in_kind)s in kind") % amounts

@@ -8,7 +8,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from actionplans.domain.last_year import LastYear
-from actionplans.domain.overview.budget import Budget, describe_money, describe_share
+from actionplans.domain.overview.budget import Budget, describe_amounts, describe_money, describe_share
 from actionplans.domain.overview.plans import ProposedPlan, list_numbers, make_topic
 from council.registries import subjects
 from persian.digits import localised
@@ -105,6 +105,9 @@ class YearOverview:
             ]
             lines.append(f"{localised(plan.number)}. {plan.short_title}")
             lines.append(f"   {_('; ').join(filter(None, facts))}")
+        if self.budget.lines:
+            lines += ["", _("Budget by institution")]
+            lines += [f"- {one.name}: {describe_amounts(one.cash, one.in_kind)}" for one in self.budget.funders(own)]
         return lines
 
     def as_tables(self, own: Collection[int]) -> dict[str, Any]:
