@@ -39,7 +39,7 @@ def main() -> None:
     call_command("prepare_database", verbosity=0)
     year = build.year(state=ProgramYear.State.PLANNING)
     for member in range(MEMBERS):
-        build.seat(institution=build.institution(f"funder-{member}"))
+        build.seat(institution=build.institution(f"funder-{member}"), email=f"member{member}@example.org")
     day = today() + dt.timedelta(days=7)
     meeting = build.meeting(year=year, state="draft", held_on=day, starts_at=dt.time(10), place="سالن")
     decision = build.decision(build.agenda_item(meeting))
@@ -70,10 +70,10 @@ def add_plans(decision: Decision, year: ProgramYear, count: int) -> None:
 
 def measure_all(meeting: Meeting) -> dict[str, float]:
     link = reverse("council:answer", args=[answer_token(meeting, guests_of(meeting)[0])])
-    clerk = Client()
+    clerk = Client(SERVER_NAME="localhost")
     clerk.force_login(build.user(is_staff=True, is_superuser=True))
     return {
-        "the link's page": measure(partial(open_page, Client(), link)),
+        "the link's page": measure(partial(open_page, Client(SERVER_NAME="localhost"), link)),
         "the editor": measure(partial(open_page, clerk, reverse("admin:council_meeting_board", args=[meeting.pk]))),
         f"{MEMBERS} printed invitations": measure(partial(print_invitations, meeting.pk), runs=1),
     }

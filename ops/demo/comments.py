@@ -12,9 +12,9 @@ from ops.demo.context import Demo
 
 
 def comment_on_plans(demo: Demo, item: AgendaItem, plans: list[ActionPlan]) -> None:
-    """Two members without an account: one writes through her link about a plan, the other phones about them all."""
-    guests = sorted(guests_of(item.meeting), key=lambda guest: (guest.account is None, bool(guest.institutions)))
-    *_others, caller, writer = guests
+    """One member writes through her link about a plan, and another phones. Those without an account come first."""
+    guests = sorted(guests_of(item.meeting), key=lambda guest: (guest.account is not None, not guest.institutions))
+    writer, caller, *_others = guests
     plan = next((plan for plan in plans if plan.lead_id in writer.institutions), plans[0])
     key = plan_key(plan.pk)
     comment_by_link(

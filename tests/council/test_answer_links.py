@@ -48,6 +48,12 @@ def links(to):
     return LINK.findall(Message.objects.filter(to=to).latest("pk").body)
 
 
+def offered(page):
+    """The replies whose button is filled, or whose form is unfolded."""
+    filled = re.findall(r'<button class="btn" name="answer" value="(\w+)"', page.text)
+    return filled + ["alternate"] * ('class="fold fold--link" open' in page.text)
+
+
 def answers():
     newest = Invitation.objects.order_by("-round").first().round
     return list(Invitation.objects.filter(round=newest).order_by("pk").values_list("answer", "alternate"))
@@ -58,7 +64,7 @@ def test_a_link_shows_the_meeting_with_its_proposals_and_answers_at_one_press(cl
 
     pages = [client.get(link) for link in (comes, sends, cannot)]
     assert answers() == [("", "")] * 3  # mail programs open links by themselves
-    assert [page.context["form"]["answer"].value() for page in pages] == ["coming", "alternate", "apology"]
+    assert [offered(page) for page in pages] == [["coming"], ["alternate"], ["apology"]]
     assert "بودجه تصویب شود." in pages[0].text
     assert "خرید زمین" not in pages[0].text
     assert "no-store" in pages[0].headers["Cache-Control"]
@@ -76,7 +82,7 @@ def test_a_link_shows_the_meeting_with_its_proposals_and_answers_at_one_press(cl
 def test_an_sms_has_one_link_that_lets_choose(client, meeting):
     [link] = links("+989121234567")
 
-    assert client.get(link).context["form"]["answer"].value() == ""
+    assert offered(client.get(link)) == []
     client.post(link, {"answer": "apology"})
     assert answers() == [("", ""), ("", ""), ("apology", "")]
 

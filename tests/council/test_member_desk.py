@@ -42,7 +42,7 @@ def comment(client, meeting, text):
 
 
 def test_comment_form_names_the_minutes(desk, meeting):
-    assert "The secretary may copy it into the public minutes." in desk.get("/en/council/desk/").text
+    assert "It becomes public only if the secretary adds it to the minutes." in desk.get("/en/council/desk/").text
 
 
 def test_the_desk_shows_what_comes_what_is_open_and_what_was(desk, meeting, seat, office):

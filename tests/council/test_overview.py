@@ -208,7 +208,7 @@ def test_email_has_overview(scene):
     body = plain(Message.objects.get(to="zahra@example.org").body)
     assert "۳ برنامه عمل برای سال ۱۴۰۴: ۱۰ میلیارد ریال" in body
     assert "نهاد شما مسئول برنامه‌های ۱ و ۳ است" in body
-    assert "دانشکده فنی: ۳ میلیارد ریال نقدی" in body
+    assert "دانشکده فنی: ۳٬۰۰۰٬۰۰۰٬۰۰۰ ریال نقدی" in body
     assert "نهاد شما" not in Message.objects.get(to="sara@example.org").body
 
 

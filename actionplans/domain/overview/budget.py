@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from actionplans.domain.budget.support_words import support_words
+from actionplans.domain.budget.support_words import Write, support_words
 from actionplans.domain.last_year import LastYear, Result
 from actionplans.models import Funding
 from council.models import Institution
@@ -179,9 +179,9 @@ def describe_share(lines: Iterable[BudgetLine]) -> str:
     return describe_amounts(*split(lines))
 
 
-def describe_amounts(cash: int, in_kind: int) -> str:
+def describe_amounts(cash: int, in_kind: int, write: Write = rial_in_words) -> str:
     """“2 billion rials in cash and 300 million rials in kind”, without the one that is 0."""
-    amounts = {"cash": rial_in_words(cash), "in_kind": rial_in_words(in_kind)}
+    amounts = {"cash": write(cash), "in_kind": write(in_kind)}
     if cash and in_kind:
         return _("%(cash)s in cash and %(in_kind)s in kind") % amounts
     return (_("%(cash)s in cash") if cash else _("%(in_kind)s in kind")) % amounts

@@ -13,7 +13,7 @@ from actionplans.domain.overview.plans import ProposedPlan, list_numbers, make_t
 from council.registries import subjects
 from persian.digits import localised
 from persian.jalali import year_name
-from persian.numbers import rial_in_words
+from persian.numbers import rial, rial_in_words
 
 
 @dataclass
@@ -107,7 +107,8 @@ class YearOverview:
             lines.append(f"   {_('; ').join(filter(None, facts))}")
         if self.budget.lines:
             lines += ["", _("Budget by institution")]
-            lines += [f"- {one.name}: {describe_amounts(one.cash, one.in_kind)}" for one in self.budget.funders(own)]
+            for funder in self.budget.funders(own):
+                lines.append(f"- {funder.name}: {describe_amounts(funder.cash, funder.in_kind, rial)}")
         return lines
 
     def as_tables(self, own: Collection[int]) -> dict[str, Any]:

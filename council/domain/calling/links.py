@@ -132,5 +132,5 @@ def newest_rows(meeting: Meeting, rows: list[Invitation] | None = None) -> list[
     """
     if rows is None:
         related = ["seat__user", "seat__institution", "seat__alternate_for", "message"]
-        rows = list(meeting.invitations.select_related(*related).order_by("-round", "pk"))
+        rows = list(meeting.invitations.select_related(*related).defer("proposals").order_by("-round", "pk"))
     return [row for row in rows if row.round == rows[0].round and row.seat.is_in_force(meeting.held_on)]

@@ -19,13 +19,31 @@ Label = str | Promise | tuple[str, str]
 Stored = dict[str, Any]
 
 
+class Translations:
+    """Labels that are translated together, because switching the language costs more than translating one."""
+
+    def __init__(self) -> None:
+        self.waiting: list[tuple[Label, dict[str, str]]] = []
+
+    def add(self, label: Label) -> dict[str, str]:
+        """The label in both languages. Unless it is a pair, ``fill()`` writes them into the result."""
+        if isinstance(label, tuple):
+            return {"fa": label[0], "en": label[1] or label[0]}
+        texts: dict[str, str] = {}
+        self.waiting.append((label, texts))
+        return texts
+
+    def fill(self) -> None:
+        for language in LANGUAGES if self.waiting else ():
+            with translation.override(language):
+                for label, texts in self.waiting:
+                    texts[language] = str(label)
+
+
 def in_both_languages(label: Label) -> dict[str, str]:
-    if isinstance(label, tuple):
-        return {"fa": label[0], "en": label[1] or label[0]}
-    texts = {}
-    for language in LANGUAGES:
-        with translation.override(language):
-            texts[language] = str(label)
+    translations = Translations()
+    texts = translations.add(label)
+    translations.fill()
     return texts
 
 
@@ -43,10 +61,10 @@ class Fact:
     wording: Label | None = None
     in_minutes: bool = False
 
-    def stored(self) -> Stored:
-        stored = {"key": self.key, "label": in_both_languages(self.label), "type": self.type, "value": self.value}
+    def stored(self, translations: Translations) -> Stored:
+        stored = {"key": self.key, "label": translations.add(self.label), "type": self.type, "value": self.value}
         if self.wording is not None:
-            stored["wording"] = in_both_languages(self.wording)
+            stored["wording"] = translations.add(self.wording)
         return stored | ({"in_minutes": True} if self.in_minutes else {})
 
 
@@ -105,15 +123,21 @@ class Item:
     table: tuple[Label, Label] | None = None
 
     def stored(self, prefix: str = "") -> Stored:
+        translations = Translations()
+        stored = self.stored_with(translations, prefix)
+        translations.fill()
+        return stored
+
+    def stored_with(self, translations: Translations, prefix: str = "") -> Stored:
         return {
             "key": f"{prefix}{self.key}",
-            "action": in_both_languages(self.action),
-            "title": in_both_languages(self.title),
-            "facts": [fact.stored() for fact in self.facts if fact.value is not None],
-            "parts": [part.stored() for part in self.parts],
+            "action": translations.add(self.action),
+            "title": translations.add(self.title),
+            "facts": [fact.stored(translations) for fact in self.facts if fact.value is not None],
+            "parts": [part.stored_with(translations) for part in self.parts],
             **({} if self.changes is None else {"changes": [row.stored() for row in self.changes]}),
             **({"is_hidden": True} if self.is_hidden else {}),
-            **({"table": [in_both_languages(label) for label in self.table]} if self.table else {}),
+            **({"table": [translations.add(label) for label in self.table]} if self.table else {}),
         }
 
 
