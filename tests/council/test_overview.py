@@ -129,11 +129,12 @@ def test_plans_and_budget_apart(scene):
     propose(scene.item, lines=[*scene.lines, build.funding(scene.plans[2], pledged=BILLION)])
     call(scene)
     page = invitation(scene, scene.zahra)
-    assert above_rows(page) == [
-        "3 action plans for 2025/26 This proposal has no budget. Your institution leads plans 1 and 3.",
+    plans, budget = above_rows(page)
+    assert plans == "3 action plans for 2025/26 This proposal has no budget. Your institution leads plans 1 and 3."
+    assert budget == (
         "Budget for 3 action plans of 2025/26 11 billion rials 10 in cash and 1 in kind "
-        f"2024/25: 8 billion rials approved; no payments recorded. {OWN}",
-    ]
+        f"2024/25: 8 billion rials approved; no payments recorded. {OWN}"
+    )
     assert rows(page)[3:5] == ROWS[:2]
 
 
@@ -152,9 +153,9 @@ def test_added_budget_names_earlier_one(scene):
     fund_last_year(scene)
     propose(scene.item, lines=[build.funding(scene.last_plan, pledged=BILLION)])
     call(scene)
-    assert above_rows(invitation(scene, scene.sara)) == [
-        "Budget for 1 action plan of 2024/25 1 billion rials Other decisions approved 8 billion rials for the same plans."
-    ]
+    earlier = "Other decisions approved 8 billion rials for the same plans."
+    page = invitation(scene, scene.sara)
+    assert above_rows(page) == [f"Budget for 1 action plan of 2024/25 1 billion rials {earlier}"]
 
 
 def test_changes_show_old_amounts(scene):
@@ -176,10 +177,11 @@ def test_later_proposal_says_so(scene):
     assert above_rows(invitation(scene, scene.sara)) == [f"{HEADLINE} Added after the invitation was sent."]
 
 
-def test_small_amounts_keep_their_digits(scene):
-    propose(scene.item, scene.plans[:1], [build.funding(scene.plans[0], pledged=2_500_000)])
+@pytest.mark.parametrize(("amounts", "shown"), [([400_000_000], "400"), ([BILLION, 2_500_000], "1,002.5")])
+def test_small_amounts_keep_their_digits(scene, amounts, shown):
+    propose(scene.item, scene.plans[:1], [build.funding(scene.plans[0], pledged=rials) for rials in amounts])
     call(scene)
-    assert rows(invitation(scene, scene.sara)) == ["1 Welder training 2.5 Towns Company 50%"]
+    assert rows(invitation(scene, scene.sara)) == [f"1 Welder training {shown} Towns Company 50%"]
 
 
 def test_confidential_overview_stays_off_link(scene):

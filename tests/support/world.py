@@ -13,8 +13,6 @@ from accounts.notifications import invitations, morning
 from accounts.services.drafts import draft_token
 from actionplans.importing.undo import UndoProgress
 from actionplans.models import Evidence, IndicatorReading, MonthLock, PlanProposal
-from council.domain.calling.guests import Guest
-from council.domain.calling.links import answer_token
 from council.domain.signing import token_of as ballot_token
 from council.models import (
     ActionItem,
@@ -55,6 +53,7 @@ from tests.opendata import open_rows
 from tests.reach import build_reach
 from tests.support import build
 from tests.support.images import home_picture
+from tests.support.invitation_pages import invitation_parameters
 from tests.support.papers import PDF
 from tests.trainings import build_trainings, certifying, job_rows
 from trainings.domain.links import invitation_token, learner_token, teacher_token
@@ -160,9 +159,7 @@ def make_world(cast):
         "admin:council_decision_vote_remove pk": BallotPaper.objects.latest("pk").pk,
         "admin:council_meeting_file_drop pk": MeetingFile.objects.get(kind="scan").pk,
         "admin:council_meeting_file_share pk": MeetingFile.objects.get(kind="scan").pk,
-        "council:invitation_paper pk": invitation.meeting.files.get().pk,
-        "council:invitation_paper token": answer_token(invitation.meeting, Guest((invitation.seat,))),
-        "council:answer token": answer_token(invitation.meeting, Guest((invitation.seat,))),
+        **invitation_parameters(invitation),
         "council:desk_vote pk": BallotPaper.objects.latest("pk").pk,
         "council:desk_answer pk": invitation.pk,
         "council:desk_comment pk": Comment.objects.get().agenda_item_id,

@@ -37,7 +37,7 @@ def read_adopted_budget(decision: Decision, fundings: list[Funding]) -> Budget |
     )
     if not acts:
         budget.approved_apart = sum_approved_apart(decision, plans)
-    if sum_weights(decision, plans) == FULL:
+    if decision.adopted_on and sum_weights(decision, plans) == FULL:
         budget.last_year = read_last_year_money(budget.year, decision.adopted_on)
     return budget
 

@@ -138,9 +138,10 @@ class Budget:
 
     @cached_property
     def unit(self) -> int:
-        """The largest unit in which the smallest amount keeps two significant digits."""
-        smallest = min((line.amount for line in self.lines), default=BILLION)
-        return next((unit for unit in (BILLION, MILLION) if smallest * 10 >= unit), 1)
+        """That of the total, or a smaller one in which the smallest amount keeps two significant digits."""
+        smallest = min((line.amount for line in self.lines), default=0)
+        largest_unit = min(self.total, smallest * 10)
+        return next((unit for unit in (BILLION, MILLION) if unit <= largest_unit), 1)
 
     @property
     def unit_name(self) -> str:

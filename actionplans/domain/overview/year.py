@@ -55,9 +55,7 @@ class YearOverview:
             parts.append(list_numbers(changed))
         if added := [plan for plan in self.plans if plan.is_added]:
             parts.append(_("%(plans)s added") % {"plans": list_numbers(added)})
-        for plan in self.sent:
-            if plan.pk not in present:
-                parts.append(_("“%(plan)s” removed") % {"plan": plan.title})
+        parts += [_("“%(plan)s” removed") % {"plan": plan.title} for plan in self.sent if plan.pk not in present]
         before = sum(plan.budget for plan in self.sent)
         if before and before != self.budget.total:
             parts.append(_("the total was %(amount)s") % {"amount": rial_in_words(before)})

@@ -1,9 +1,10 @@
 """Members' comments in the meeting's editor."""
 
 from collections.abc import Iterable
+from typing import Any
 
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.db.models import F, QuerySet
+from django.db.models import F
 from django.utils.translation import gettext as _
 
 from accounts.models import User
@@ -18,7 +19,7 @@ CLERK_COLUMNS = ("id", "full_name", "email", "mobile")
 
 
 def read_commented_items(
-    agenda: QuerySet[AgendaItem], seats: Iterable[Seat], user: User
+    agenda: Any, seats: Iterable[Seat], user: User
 ) -> tuple[dict[int, AgendaItem], dict[int, list[Comment]]]:
     """The items in order and their comments, both by the item's key, in one query. ``seats``: all that there are."""
     joined = {f"comment_{name}": F(f"comments__{name}") for name in COLUMNS}
