@@ -1,11 +1,15 @@
 """Unencrypted backups leave the second copy's folder once an encrypted one there has been read back."""
 
+from io import StringIO
+
 import pytest
+from django.core.management import call_command
 
 from cluster_portal.launcher import is_backup_due
-from ops.backups import encryption, second_copy
+from ops.backups import encryption, plain_copies, second_copy
 from ops.backups.retention import time_of
 from ops.backups.second_copy import OWNER, copy_away
+from ops.backups.settings_file import settings_in_use
 from tests.support.backup_files import KEY, OTHER_KEY, write_backup_file
 
 OURS = "SECRET_KEY=ours\n"
@@ -43,6 +47,46 @@ def test_only_our_plain_copies_are_deleted(drive, backup_folder, plain, sealed):
 
     assert set(drive.iterdir()) == {*others, drive / sealed.name, drive / OWNER}
     assert local.exists()
+
+
+@pytest.mark.django_db(transaction=True)
+def test_only_copy_moves_to_the_local_folder(backup_folder, plain):
+    content = plain.read_bytes()
+
+    call_command("backup", stdout=StringIO())
+
+    assert not plain.exists()
+    assert (backup_folder / plain.name).read_bytes() == content
+
+
+def test_damaged_local_copy_is_replaced(backup_folder, plain, sealed):
+    content = plain.read_bytes()
+    (backup_folder / plain.name).write_bytes(bytes(len(content)))
+
+    copy_away(sealed)
+
+    assert (backup_folder / plain.name).read_bytes() == content
+
+
+def test_damaged_copy_replaces_nothing(backup_folder, plain, sealed):
+    content = plain.read_bytes()
+    (backup_folder / plain.name).write_bytes(content)
+    plain.write_bytes(content.replace(b"auth_group", b"auth_grouq"))
+
+    copy_away(sealed)
+
+    assert not plain.exists()
+    assert (backup_folder / plain.name).read_bytes() == content
+
+
+def test_only_copy_stays_without_room(backup_folder, plain, sealed, monkeypatch):
+    monkeypatch.setattr(plain_copies, "is_in_reserve", lambda _folder, _size: True)
+
+    [fault] = copy_away(sealed)
+
+    assert f"has no room for {plain.name}" in fault
+    assert plain.exists()
+    assert not (backup_folder / plain.name).exists()
 
 
 def test_copy_from_before_a_new_secret_key_is_ours(drive, backup_folder, sealed):
@@ -98,6 +142,6 @@ def test_local_folder_as_the_copy_keeps_its_backups(drive, backup_folder, sealed
 @pytest.mark.parametrize(("key", "is_due"), [("", True), (OTHER_KEY, True), (KEY, False)])
 def test_new_key_gets_a_backup_at_once(backup_folder, settings, key, is_due):
     settings.BACKUP_COPY = ""
-    last = write_backup_file(backup_folder, key=key)
+    last = write_backup_file(backup_folder, key=key, settings=settings_in_use())
 
     assert is_backup_due(time_of(last)) is is_due
