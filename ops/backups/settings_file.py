@@ -34,6 +34,18 @@ def with_environment(text: str) -> str:
     return "".join(f"{line}\n" for line in [*lines, *(f"{name}={quoted(os.environ[name])}" for name in others)])
 
 
+def has_present_settings(file: Path) -> bool:
+    """Whether the backup would give back today's settings. Comments and the order of lines do not count."""
+    try:
+        present = values_in(settings_in_use())
+    except ImproperlyConfigured, OSError:  # no backup can be made with them
+        return True
+    try:
+        return values_in(settings_in(file, resolve_key(present) or settings.BACKUP_KEY)) == present
+    except BackupError, OSError, UnicodeDecodeError:
+        return False
+
+
 def has_our_key(backed_up_settings: str) -> bool:
     return values_in(backed_up_settings).get("SECRET_KEY") in {settings.SECRET_KEY, *settings.SECRET_KEY_FALLBACKS}
 

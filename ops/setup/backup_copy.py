@@ -6,14 +6,16 @@ from pathlib import Path
 from django.utils.translation import gettext as _
 
 from core import system
+from core.command_name import COMMAND
 from core.hosting import is_hosted
 from core.paths import data_folder
 from ops.backups.folders import private_file
 from ops.backups.lost_data import find_backup_with_data, restore_command
+from ops.backups.retention import Backup
 from ops.backups.second_copy import OWNER, is_claimed_by_another
 from ops.backups.settings_file import resolve_key
 from ops.hosting.restore_advice import restore_step
-from ops.setup import Problem
+from ops.setup import Problem, bootstrap
 from ops.setup.prompts import Talk
 
 QUESTION = "backup_copy"
@@ -58,8 +60,23 @@ def restore_advice(folders: Sequence[str | Path], known: dict[str, str]) -> str:
         "The database has no data, but %(folder)s has backups. For a new portal, use another folder. To get the data "
         "back, %(step)s"
     )
-    step = restore_step(backup.place) if is_hosted() else _("run: %(command)s") % {"command": restore_command(backup)}
+    step = restore_step(backup.place) if is_hosted() else describe_restore(backup, known)
     return words % {"folder": backup.place.parent, "step": step}
+
+
+def describe_restore(backup: Backup, known: dict[str, str]) -> str:
+    """On a new computer, the backup's own settings would name the drive as the lost computer knew it."""
+    folder = backup.place.parent
+    is_stored = folder == Path(known.get("BACKUP_COPY", "")) and "BACKUP_COPY" not in bootstrap.given
+    if is_stored or folder == backup_folder(known):
+        return _("run: %(command)s") % {"command": restore_command(backup)}
+    restore = "restore --with-settings" if known.get("SECRET_KEY") else "restore"
+    command = f"{COMMAND} {restore} {system.quote(str(backup.place))}"
+    step = _("run: %(command)s") % {"command": system.with_variable("BACKUP_COPY", command, str(folder))}
+    if not is_claimed_by_another(folder, backup_folder(known)):
+        return step
+    words = _("Then, if the old computer is out of use, let this one copy its backups there: %(command)s")
+    return f"{step}\n{words % {'command': system.delete_command(folder / OWNER)}}"
 
 
 def try_folder(folder: Path, backups: Path) -> str:

@@ -19,6 +19,7 @@ from ops.setup import WRONG_ANSWER, Stop
 from ops.setup.backup_copy import backup_folder
 from ops.setup.backup_key import KEY, QUESTION, Settings, is_declining
 from ops.setup.prompts import Talk
+from persian.jalali import format_moment
 
 
 def recover_settings(talk: Talk, known: Settings) -> Settings:
@@ -44,6 +45,8 @@ def recover_settings(talk: Talk, known: Settings) -> Settings:
         if not found.get("SECRET_KEY"):  # a developer's portal has none
             return {}
         talk.say(_("The settings are missing. Those in %(file)s will be used.") % {"file": file})
+        words = _("They are the settings of %(moment)s. Repeat any later change with: %(command)s")
+        talk.say(words % {"moment": format_moment(backup.time), "command": f"{COMMAND} setup --existing change"})
         return found | {KEY: key} if is_locked else found
     return {}
 

@@ -3,7 +3,6 @@
 import datetime as dt
 import os
 import sys
-from pathlib import Path
 
 import pytest
 from django.utils import timezone
@@ -12,8 +11,10 @@ from cluster_portal import launcher
 from core import maintenance
 from ops.backups.results import COPY, record_result
 from ops.backups.retention import Backup
+from ops.backups.settings_file import settings_in_use
 from ops.monitoring import commands
 from ops.monitoring.health_checks import read_all
+from tests.support.backup_files import write_backup_file
 
 
 @pytest.fixture
@@ -22,6 +23,11 @@ def nightly(settings, tmp_path):
     job = launcher.Nightly(dict(os.environ), [sys.executable, "-c", "raise SystemExit(1)"])
     yield job
     job.stop()
+
+
+@pytest.fixture
+def backup_file(tmp_path):
+    return write_backup_file(tmp_path, settings=settings_in_use())
 
 
 def test_failure_is_retried_hourly(nightly, capsys):
@@ -36,18 +42,18 @@ def test_failure_is_retried_hourly(nightly, capsys):
 
 
 @pytest.mark.parametrize(("hours", "runs"), [(23, False), (24, True)])
-def test_recent_backup_is_enough(nightly, monkeypatch, hours, runs):
+def test_recent_backup_is_enough(nightly, backup_file, monkeypatch, hours, runs):
     now = timezone.now()
-    monkeypatch.setattr(launcher, "last_backup", lambda: Backup(now - dt.timedelta(hours=hours), 1, Path()))
+    monkeypatch.setattr(launcher, "last_backup", lambda: Backup(now - dt.timedelta(hours=hours), 1, backup_file))
     nightly.tick(now)
     assert bool(nightly.running) == runs
 
 
 @pytest.mark.parametrize(("results", "runs"), [([], True), ([""], False), (["unplugged"], False)])
-def test_new_second_copy_is_made_at_once(nightly, monkeypatch, settings, tmp_path, results, runs):
+def test_new_second_copy_is_made_at_once(nightly, backup_file, monkeypatch, settings, tmp_path, results, runs):
     settings.BACKUP_ROOT = tmp_path
     settings.BACKUP_COPY = "/media/usb"
-    monkeypatch.setattr(launcher, "last_backup", lambda: Backup(timezone.now(), 1, Path()))
+    monkeypatch.setattr(launcher, "last_backup", lambda: Backup(timezone.now(), 1, backup_file))
     for problem in results:
         record_result(COPY, problem)
     nightly.tick(timezone.now())

@@ -7,6 +7,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from cluster_portal import recovery
+from core.command_name import COMMAND
 from ops.backups.lost_data import describe_lost_data
 from ops.demo import startup
 from ops.management.commands import migrate
@@ -68,6 +69,21 @@ def test_new_portal_cannot_take_a_drive_with_backups(session, found, tmp_path):
     assert session.notes.said[-1].endswith(f" restore {backup}")
 
 
+@pytest.mark.parametrize(("stored", "option"), [("", ""), ("SECRET_KEY=new\n", " --with-settings")])
+def test_restore_command_names_the_new_drive(session, found, tmp_path, stored, option):
+    drive = tmp_path / "new USB"
+    backup = write_backup_file(drive, settings="SECRET_KEY=old\nBACKUP_COPY=/media/lost\n")
+    (drive / ".portal").write_text("the lost computer")
+    session.notes.file.write_text(stored)
+
+    with pytest.raises(Stop):
+        session(is_asking=False, existing="change", backup_copy=str(drive), **FLAGS)
+
+    restore, release = session.notes.said[-1].splitlines()
+    assert restore.endswith(f"run: BACKUP_COPY='{drive}' {COMMAND} restore{option} '{backup}'")
+    assert release.endswith(f"rm -f '{drive}/.portal'")
+
+
 def test_empty_portals_backup_is_passed_over(session, found, backup_folder):
     real = write_backup_file(backup_folder)
     write_backup_file(backup_folder, day=2, users=0)
@@ -124,7 +140,7 @@ def test_lost_settings_name_the_way_without_the_paper(backup_folder, tmp_path, m
     write_backup_file(backup_folder, key=KEY)
     monkeypatch.setattr(os, "environ", {"PORTAL_FOLDER": str(tmp_path)})
 
-    with pytest.raises(SystemExit, match=r"which keeps the database: .* setup$"):
+    with pytest.raises(SystemExit, match=r"(?s)of 2026-12-01 09:00 UTC.*which keeps the database: .* setup$"):
         recovery.refuse_lost_settings()
 
 

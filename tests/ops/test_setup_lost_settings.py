@@ -44,6 +44,14 @@ def test_plain_backup_gives_the_settings(session, backup_folder, is_asking, left
     assert values_in(LOST).items() <= stored(session).items()
 
 
+def test_recovered_settings_have_their_date(session, backup_folder):
+    write_backup_file(backup_folder, day=3, settings=LOST)
+
+    session([""])
+
+    assert "They are the settings of 3 December 2026, 12:30." in output(session)
+
+
 def test_servers_settings_are_kept_without_a_question(session, backup_folder):
     text = "SECRET_KEY=old\nSITE_URL=https://portal.example.ir\nALLOWED_HOSTS=portal.example.ir,www.example.ir\n"
     write_backup_file(backup_folder, settings=text)
