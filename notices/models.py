@@ -100,7 +100,7 @@ class Notice(models.Model):
     changed_at = models.DateTimeField(_("changed at"), default=timezone.now, editable=False)
     corrected = models.CharField(max_length=200, blank=True, db_default="", editable=False)
     is_paused = models.BooleanField(default=False, db_default=False, editable=False)  # as last announced
-    is_retrospective = models.BooleanField(default=False, db_default=False, editable=False)  # entered after its day
+    is_retrospective = models.BooleanField(default=False, db_default=False, editable=False)  # entered afterwards
     told_up_to = models.PositiveBigIntegerField(default=0, editable=False)
     told = models.PositiveIntegerField(_("recipient firms"), default=0, editable=False)
     told_at = models.DateTimeField(_("sending finished at"), null=True, blank=True, editable=False)

@@ -106,8 +106,8 @@ def notices_for(firm: Firm) -> list[Notice]:
     news = Q(held_on=None, last_day=None, sent_at__gte=timezone.now() - NEWS_STAY)
     calls = Q(from_firm=firm, bought_on=None, state=Notice.State.SENT)
     is_due = Q(held_on__gte=day) | Q(held_on=None, last_day__gte=day) | news | calls
-    found = Notice.objects.filter(is_due).select_related("institution", "from_network", "from_firm")
-    rows = list(found.order_by("held_on", "-pk"))
+    found = Notice.objects.filter(is_due, is_retrospective=False)
+    rows = list(found.select_related("institution", "from_network", "from_firm").order_by("held_on", "-pk"))
     if not rows:
         return []
     parents = dict(Capability.objects.values_list("pk", "parent_id"))

@@ -59,12 +59,18 @@ def describing_messages(notice: Notice) -> MessageQuerySet:
 
 
 def people_told(notice: Notice) -> dict[int, set[int | None]]:
-    """For each firm that a message about the notice has left for, the accounts it went to. One query."""
+    """For each firm that may know of the notice, the accounts written to. A message in transit counts. One query."""
     told: dict[int, set[int | None]] = {}
-    for message in describing_messages(notice).only("key", "owner", "state", "is_in_transit"):
+    for message in describing_messages(notice).only("key", "facts", "owner", "state", "is_in_transit"):
         if message.has_left:
-            told.setdefault(int(message.key.split("/")[2]), set()).add(message.owner_id)
+            for firm in firms_of(message.key, message.facts):
+                told.setdefault(firm, set()).add(message.owner_id)
     return told
+
+
+def firms_of(key: str, facts: dict[str, Any] | None) -> list[int]:
+    """The firm that a message was written for, then the recipient's other firms that it stands for."""
+    return [int(key.split("/")[2]), *(facts or {}).get("other_firms", [])]
 
 
 def audience_for(
@@ -83,21 +89,30 @@ def tell_audience(kind: str, notice: Notice, audience: Audience) -> Outcome:
     keys = {key_for(kind, notice, firm, person): (firm, person) for firm, person in audience}
     known = written(keys) if keys else set()
     missing = [pair for key, pair in keys.items() if key not in known]
-    if missing and not (notice.held_on or notice.unit):
-        missing = once_per_address(notice, missing)
-    made = list(starmap(Writer(kind, notice).letter_to, missing)) if missing else []
+    made = []
+    if missing:
+        writer = Writer(kind, notice)
+        takes_replies = notice.held_on or notice.unit
+        made = list(starmap(writer.letter_to, missing)) if takes_replies else once_per_address(writer, missing)
     return queue(made, unreachable=audience.unreachable) + Outcome(repeated=len(known))
 
 
-def once_per_address(notice: Notice, pairs: list[tuple[Firm, Recipient]]) -> list[tuple[Firm, Recipient]]:
-    """A plain announcement asks for no firm's reply, so somebody who represents two firms needs only one."""
-    same_version = describing_messages(notice).filter(facts__version=notice.row_version)
-    told = set(same_version.filter(to__in=[person.address for _firm, person in pairs]).values_list("to", flat=True))
-    first: dict[str, tuple[Firm, Recipient]] = {}
+def once_per_address(writer: Writer, pairs: list[tuple[Firm, Recipient]]) -> list[Message]:
+    """A plain announcement asks for no firm's reply, so somebody who represents two firms needs only one.
+
+    Returns the new messages. Each message, also one of an earlier batch, records the other firms that it stands for.
+    """
+    same_version = describing_messages(writer.notice).filter(facts__version=writer.notice.row_version)
+    queued = list(same_version.filter(to__in=[person.address for _firm, person in pairs]).only("key", "to", "facts"))
+    by_address = {message.to: message for message in queued}
     for firm, person in pairs:
-        if person.address not in told:
-            first.setdefault(person.address, (firm, person))
-    return list(first.values())
+        message = by_address.get(person.address)
+        if message is None:
+            by_address[person.address] = writer.letter_to(firm, person)
+        elif firm.pk not in firms_of(message.key, message.facts):
+            message.facts.setdefault("other_firms", []).append(firm.pk)
+    Message.objects.bulk_update(queued, ["facts"])
+    return [message for message in by_address.values() if message.pk is None]
 
 
 def tell_firms(kind: str, notice: Notice, firms: Iterable[Firm]) -> Outcome:

@@ -82,7 +82,6 @@ def gather(demo: Demo, day: dt.date, number: int, firms: list[Firm], plan: Any) 
             starts_at=dt.time(10),
             plan=plan,
             by=demo.user("facilitator"),
-            told=Firm.objects.members_on(day).count(),
             is_sample=True,
             **dict.fromkeys(("sent_at", "changed_at", "told_at"), clock.now()),
             **demo.pair("title", f"gathering {number}"),

@@ -9,7 +9,6 @@ from core.data_files.files import noon, offset
 from council.models import Section
 from filing.services import record_change
 from members.models import Firm, Network
-from notices.domain.audience import firms_for
 from notices.models import Notice, NoticeReply
 from post.models import Message
 
@@ -65,7 +64,6 @@ def load(data: Any, *, context: Any) -> None:
             told_at=timezone.now(),  # a sample writes to nobody
             is_sample=True,
         )
-        notice.told = firms_for(notice).count()
         context.save(place, notice)
         record_change(notice, by=by, old="", new=notice.state, at=sent_at)
         load_replies(place, row, notice, firms, context)

@@ -73,7 +73,7 @@ def test_entered_twice(staff_client, gathering):
 
 
 def test_corrected_date_moves_attendance(staff_client, gathering, firm):
-    for day in (today(), ""):
+    for day in (today() + DAY, ""):
         assert not submit(staff_client, "correct", gathering, held_on=day).was_redirected
 
     submit(staff_client, "correct", gathering, held_on=today() - 9 * DAY).accepted()
@@ -134,7 +134,7 @@ def test_purchase_counts_the_firms_of_its_day(staff_client, firm, staff):
 
 
 def test_past_form_invites_nobody_by_mistake(staff_client):
-    for day in ("", today()):
+    for day in ("", today() + DAY):
         values = {"title": "Fair", "text": "Fair", "held_on": day}
         page = submit_form(staff_client, reverse("notices:new", query={"past": 1}), values)
         assert "held_on" in page.response.context["form"].errors

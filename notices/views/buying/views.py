@@ -28,6 +28,7 @@ from notices.domain.states import closed_because, is_current
 from notices.models import SEND, Notice
 from notices.services.buying import ask_to_buy, is_over, note_and_tell
 from notices.views.buying.forms import BoughtForm, CallForm
+from notices.views.desk.delivery import delivery_context
 from notices.views.desk.forms import CancelForm
 from notices.views.desk.reporting import report, report_new
 from notices.views.desk.views import send_once
@@ -137,6 +138,7 @@ def show_purchase(
     context = {
         "room": "members",
         "notice": notice,
+        "delivery": delivery_context(signed_in_user(request), notice),
         "count": replies.count(),
         "bought": bought,
         "cancel": cancel,

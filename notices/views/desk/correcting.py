@@ -17,7 +17,7 @@ from accounts.views.guards.closed_forms import closed_form
 from core.admin.confirmation import PORTAL_PAGE, confirm_step
 from core.admin.pages import read_or_write
 from filing.versions import VersionedModelForm
-from notices.domain.states import is_current, may_record_past
+from notices.domain.states import is_current, may_postpone, may_record_past
 from notices.models import Notice
 from notices.services import has_amounts
 from notices.services.buying import correct_call
@@ -87,11 +87,14 @@ def notice_correct(request: HttpRequest, pk: int) -> HttpResponse:
             report(request, notice, outcome)
 
     told = _("Every firm that was notified will get one message with the new details. Existing replies are kept.")
+    untold = _("The gathering is over, so nobody is notified.")
+    if may_postpone(notice):
+        untold = if_sent(_("The gathering is over. Firms are notified only if you move it to a later time."), untold)
     return confirm_step(
         request,
         title=_("Make a correction"),
         subject=str(notice),  # before the form changes its title
-        consequences=[_("The gathering is over, so nobody is notified.") if is_past else if_sent(told, NOT_SENT)],
+        consequences=[untold if is_past else if_sent(told, NOT_SENT)],
         form_class=form_class,
         button=_("Save") if is_past else if_sent(_("Save and notify the firms"), _("Save")),
         perform=correct,
