@@ -41,7 +41,9 @@
     line.textContent = words;
     line.hidden = !words;
   };
+  const unmarked = () => rows.filter(row => !row.hidden && !row.querySelector("input:checked")?.value);
   const count = () => {
+    for (const place of form.querySelectorAll("[data-unmarked]")) place.textContent = digits(unmarked().length);
     const marked = Number(form.dataset.markedElsewhere) + rows.filter(row => row.querySelector("input:checked")?.value).length;
     tally.textContent = form.dataset.tally.replace("{n}", digits(marked)).replace("{all}", digits(form.dataset.all));
   };
@@ -119,13 +121,10 @@
   form.addEventListener("click", event => { pressed = event.target.closest("button"); });
   form.addEventListener("submit", event => {
     const letter = {present: "p", absent: "a"}[(event.submitter ?? pressed)?.value];
-    if (letter && isPartial) return; /* only the portal knows the rest, so the form is sent */
     event.preventDefault();
     if (!letter) return;
     const changes = {};
-    for (const row of rows) {
-      const box = row.querySelector("input:checked");
-      if (box && box.value) continue;
+    for (const row of unmarked()) {
       const id = row.querySelector("[name^=m-]").name.slice(2);
       changes[id] = `rest-${letter}`; /* a mark that somebody else has made meanwhile stays */
       choose(id, letter);
@@ -139,6 +138,7 @@
   find.addEventListener("input", () => {
     const asked = plain(find.value);
     for (const row of rows) row.hidden = !plain(row.dataset.name).includes(asked);
+    count();
   });
   find.addEventListener("keydown", event => { if (event.key === "Enter") event.preventDefault(); });
 

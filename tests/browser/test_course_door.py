@@ -66,7 +66,7 @@ def test_nothing_is_lost_when_the_connection_is(visit, client, person_in, course
     assert page.evaluate("Object.keys(localStorage)") == []
 
 
-def test_the_rest_reaches_other_pages(visit, client, person_in, course, monkeypatch):
+def test_the_rest_stays_on_its_page(visit, client, person_in, course, monkeypatch):
     monkeypatch.setattr("trainings.views.door.views.ON_A_PAGE", 2)
     browser = visit(**PHONE)
     browser.sign_in(client, person_in("facilitator"))
@@ -78,9 +78,22 @@ def test_the_rest_reaches_other_pages(visit, client, person_in, course, monkeypa
     page.goto(f"{door(course)}?page=2")
     assert page.locator("#tally").inner_text() == "وضعیت ۱ نفر از ۳ نفر ثبت شده است"
     page.locator("button[name=rest][value=present]").click()
-    page.get_by_text("وضعیت ۳ نفر از ۳ نفر").wait_for()
+    state_of(page, "مریم").get_by_text("ذخیره شد").wait_for()
 
-    assert marks(course) == {"زهرا احمدی": False, "علی رضایی": True, "مریم موسوی": True}
+    assert marks(course) == {"زهرا احمدی": False, "مریم موسوی": True}
+
+
+def test_the_rest_means_those_found(visit, client, person_in, course):
+    browser = visit(**PHONE)
+    browser.sign_in(client, person_in("facilitator"))
+    page = browser.page
+    page.goto(door(course))
+    page.locator("#find").fill("علی")
+
+    page.get_by_role("button", name="بقیه حاضر (۱)").click()
+    state_of(page, "علی").get_by_text("ذخیره شد").wait_for()
+
+    assert marks(course) == {"علی رضایی": True}
 
 
 def test_ticks_of_a_closed_page_are_sent_when_it_is_opened_again(visit, client, person_in, course):

@@ -57,7 +57,7 @@ def test_one_button_marks_all_who_are_not_marked(client, facilitator, rest, mark
     record_attendance(session=session, marks={one.pk: not mark}, by=facilitator)
     client.force_login(facilitator)
 
-    client.post(door(course, session), {"rest": rest})
+    client.post(door(course, session), {"rest": rest} | {f"m-{row.pk}": "" for row in (one, two, three)})
 
     assert marks(session) == {one.pk: not mark, two.pk: mark, three.pk: mark}
 

@@ -39,7 +39,7 @@ def test_who_completed_gets_a_certificate_that_says_what_was_true():
     made = issue_certificate(enrolment=taught(course, attended=3), by=build.user())
 
     assert made.payload == {
-        "format": 4,
+        "format": 5,
         "signatory": dict.fromkeys(("signatory", "signatory_en", "signatory_title", "signatory_title_en"), ""),
         "host": "portal.example",
         "code": made.code,

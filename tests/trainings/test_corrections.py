@@ -129,7 +129,9 @@ def test_past_course_sends_nothing(submit, client, facilitator):
 
     submit(course, "act/record", "Record as already held")
     submit(course, "desk", "Enrol a person", **PERSON)
-    submit_form(client, f"/en/trainings/door/{course.slug}/{course.sessions.get().pk}/", button="Mark the rest present")
+    submit_form(
+        client, f"/en/trainings/door/{course.slug}/{course.sessions.get().pk}/", button="Mark the rest present (1)"
+    )
     ended = submit(course, "act/end", "End with these results")
     row = issue_certificate(enrolment=course.enrolments.get(), by=facilitator).enrolment
 

@@ -14,7 +14,7 @@ from tests.trainings import build_trainings
 from tests.trainings.certifying import certificate, ended_course
 from tests.trainings.course_forms import LIST, day, page
 from trainings.models import Course
-from trainings.models.hours import as_hours, stated_minutes
+from trainings.models.hours import format_duration, stated_minutes
 from trainings.services.courses import announce_course, refresh_days
 
 pytestmark = pytest.mark.usefixtures("db", "english", "cluster")
@@ -34,18 +34,26 @@ def words_at(client, url):
 
 @pytest.mark.parametrize(
     ("hours", "minutes", "stated"),
-    [(4, 210, "3.5"), (4, 200, "3.33"), (1, 40, "0.66"), (3, 210, "3"), (4, 240, "4"), (6, 210, "6"), (4, None, "4")],
+    [
+        (4, 200, "3 hours 20 minutes"),
+        (2, 61, "1 hour 1 minute"),
+        (1, 40, "40 minutes"),
+        (3, 210, "3 hours"),
+        (4, 240, "4 hours"),
+        (6, 210, "6 hours"),
+        (4, None, "4 hours"),
+    ],
 )
 def test_stated_hours(hours, minutes, stated):
-    assert f"{as_hours(stated_minutes(hours, minutes)).normalize():f}" == stated
+    assert format_duration(stated_minutes(hours, minutes)) == stated
 
 
-@pytest.mark.parametrize(("ends_at", "shown", "whole"), [("12:30", "3.5", 3), ("11:30", "2.5", 2)])
-def test_pages_give_half_hours(client, desk, facilitator, ends_at, shown, whole):
+@pytest.mark.parametrize(("ends_at", "whole"), [("12:30", 3), ("11:30", 2)])
+def test_pages_give_half_hours(client, desk, facilitator, ends_at, whole):
     course = announce_course(course=add_course(desk, ends_at), by=facilitator)
 
     for url in (f"/en/trainings/{course.slug}/", "/en/trainings/"):
-        assert f"{shown} hours" in words_at(client, url)
+        assert f"{whole} hours 30 minutes" in words_at(client, url)
     assert f"PT{whole}H30M" in client.get(f"/en/trainings/{course.slug}/").text
     assert client.get(f"/api/v1/courses/{course.slug}").json()["hours"] == whole
 
@@ -56,7 +64,7 @@ def test_only_summed_hours_follow_the_sessions(desk, typed, hours):
 
     saved = submit_form(desk, f"/en{page(course)}", {"sessions-0-ends_at": "11:00"})
 
-    assert Course.objects.get().stated_hours == hours
+    assert Course.objects.get().stated_minutes == hours * 60
     assert ("and are now 2" in saved.text) == (not typed)
 
 
@@ -68,7 +76,9 @@ def test_hours_typed_with_the_change_stay(desk):
     assert Course.objects.get().hours == 4
 
 
-def test_new_certificate_gives_half_hours(client):
+@pytest.mark.parametrize(("issued_as", "shown"), [(4, "13.5 hours"), (5, "13 hours 30 minutes")])
+def test_certificate_keeps_its_wording(client, monkeypatch, issued_as, shown):
+    monkeypatch.setattr("trainings.services.certificates.FORMAT", issued_as)
     course = ended_course(hours=14)
     course.sessions.update(ends_at=dt.time(12, 22))
     course.sessions.filter(day=course.ends_on).update(ends_at=dt.time(12, 24))
@@ -76,7 +86,7 @@ def test_new_certificate_gives_half_hours(client):
 
     issued = certificate(course)
 
-    assert "13.5 hours" in words_at(client, f"/en/certificates/{issued.code}/")
+    assert shown in words_at(client, f"/en/certificates/{issued.code}/")
 
 
 def test_stored_course_keeps_its_hours():

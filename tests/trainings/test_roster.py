@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
+from tests.support.forms import submit_form
 from tests.trainings import build_trainings
 from trainings.models import Course, Enrolment, SessionAttendance
 
@@ -135,9 +136,23 @@ def test_saving_keeps_other_pages(client, course):
     assert "3 of 5 marked" in client.get(response.url).text
 
 
-def test_the_rest_means_all_pages(client, course):
+def test_the_rest_means_this_page(client, course):
     send_marks(client, door(course), {"Bahar": "a"})
 
     send_marks(client, f"{door(course)}?page=2", {"Dara": "a"}, rest="present")
 
-    assert marks() == {"Arash": True, "Bahar": False, "Cyrus": True, "Dara": False, "Elham": True}
+    assert marks() == {"Bahar": False, "Cyrus": True, "Dara": False}
+
+
+def test_the_rest_means_those_found(client, course):
+    submit_form(client, f"{door(course)}?q=Dara", button="Mark the rest present (1)")
+
+    assert marks() == {"Dara": True}
+
+
+def test_the_rest_is_counted_without_the_marked(client, course):
+    send_marks(client, door(course), {"Bahar": "a"})
+
+    submit_form(client, door(course), button="Mark the rest absent (1)")
+
+    assert marks() == {"Arash": False, "Bahar": False}

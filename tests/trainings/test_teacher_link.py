@@ -31,7 +31,7 @@ def link(course):
 
 
 def test_teacher_marks_and_sees_names_only(client, link):
-    submit_form(client, link, button="Mark the rest present")
+    submit_form(client, link, button="Mark the rest present (1)")
     shown = client.get(link).text + text_of(client.get(f"{link}list.pdf").content)
 
     assert SessionAttendance.objects.get().by_teacher

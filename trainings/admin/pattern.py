@@ -13,7 +13,7 @@ from core.admin.pages import for_who_may
 from persian.holidays import holiday_name
 from persian.jalali import today
 from trainings.admin.forms import CourseForm, SeriesForm
-from trainings.models.hours import as_hours, hours_begun, total_minutes
+from trainings.models.hours import format_duration, hours_begun, total_minutes
 from trainings.services.series import series_days
 
 PATTERN = list(SeriesForm.base_fields)
@@ -74,5 +74,5 @@ def pattern_preview(request: HttpRequest) -> HttpResponse:
     span = (first + dt.timedelta(days=offset) for offset in range((held[-1] - first).days + 1))
     days = [(day, holiday_name(day), day in held) for day in span if day.weekday() in pattern["weekdays"]]
     minutes = minutes_of(pattern)
-    context = {"days": days, "count": len(held), "hours": as_hours(minutes), "hours_begun": hours_begun(minutes)}
+    context = {"days": days, "count": len(held), "duration": format_duration(minutes)}
     return render(request, "admin/trainings/course/pattern_preview.html", context)

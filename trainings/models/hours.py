@@ -4,6 +4,11 @@ import datetime as dt
 from collections.abc import Iterable
 from decimal import ROUND_DOWN, Decimal
 
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from persian.numbers import number
+
 MOST_HOURS = 1000
 
 
@@ -18,8 +23,20 @@ def hours_begun(minutes: int) -> int:
 
 
 def as_hours(minutes: int) -> Decimal:
-    """Hours with up to two decimals, rounded down."""
+    """Hours with up to two decimals, rounded down, as certificates before format 5 state them."""
     return (Decimal(minutes) / 60).quantize(Decimal("0.01"), ROUND_DOWN)
+
+
+def format_duration(total: int) -> str:
+    """200 minutes read “3 hours 20 minutes”."""
+    hours, minutes = divmod(total, 60)
+    parts = {
+        "hours": ngettext("%(shown)s hour", "%(shown)s hours", hours) % {"shown": number(hours)},
+        "minutes": ngettext("%(shown)s minute", "%(shown)s minutes", minutes) % {"shown": number(minutes)},
+    }
+    if hours and minutes:
+        return _("%(hours)s %(minutes)s") % parts
+    return parts["minutes" if minutes else "hours"]
 
 
 def stated_minutes(hours: int, session_minutes: int | None) -> int:

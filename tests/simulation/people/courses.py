@@ -215,6 +215,7 @@ class CourseActions:
         assert fixed.ended_at == row.ended_at
 
     def end_course(self, course):
+        self.require(course.row.sessions.get().begins <= self.now)
         rows = course.row.enrolments.filter(state=Enrolment.State.CONFIRMED).order_by("number")
         marks = {row.pk: self.chance(0.8) for row in rows}
         attendance.record_attendance(session=course.row.sessions.get(), marks=marks, by=self.facilitator.user)

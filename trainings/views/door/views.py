@@ -97,6 +97,7 @@ def attendance_form(request, session, by, context):
         "roster": roster,
         "recorded": recorded,
         "recorded_elsewhere": recorded - sum(row.mark != "" for row in roster.page),
+        "unmarked": sum(row.mark == "" for row in roster.page),
         "is_early": session.day > today(),
         "may_mark": course.is_open and session.day <= today(),
         "refusal": refusal,
@@ -164,11 +165,13 @@ def take_each(session, marks, by, record=record_attendance):
 
 
 def take_form(request, session, by):
-    """What was changed on the page, and one mark for all who have none, on any page. None when it is kept."""
+    """What was changed on the page, and one mark for those on it who have none. None when it is kept."""
     rest = {"present": True, "absent": False}.get(request.POST.get("rest"))
-    marks = {key: mark for key, mark in sent_marks(request.POST).items() if is_changed(request.POST, key, mark)}
+    shown = sent_marks(request.POST)
+    marks = {key: mark for key, mark in shown.items() if is_changed(request.POST, key, mark)}
     if rest is not None:
-        marks |= {row.pk: rest for row in rows_of(session) if marks.get(row.pk, MARKS[row.mark]) is None}
+        rows = [row for row in rows_of(session) if row.pk in shown]
+        marks |= {row.pk: rest for row in rows if marks.get(row.pk, MARKS[row.mark]) is None}
     try:
         record_attendance(session=session, marks=marks, by=by, by_teacher=by is None)
     except ValidationError as refusal:
