@@ -9,6 +9,7 @@ from filing.services import record_change
 from members.domain.surveys.aggregates import measured
 from members.domain.surveys.disclosure import Published, reveals_people
 from members.domain.surveys.snapshots import (
+    MONEY,
     Snapshot,
     Version,
     next_batch,
@@ -115,7 +116,16 @@ def _is_unchecked(survey: ReturnRound) -> bool:
 def count_unpublished(return_round: ReturnRound) -> int:
     """How many firms filed or corrected figures that the public sums do not hold yet. Two queries."""
     published = {firm: version.amounts for firm, version in _current_versions(return_round).items()}
-    return sum(published.get(version.firm) != version.amounts for version in _filed_versions(return_round, 0))
+    filed = _filed_versions(return_round, 0)
+    return sum(not _is_counted(published.get(version.firm), version.amounts) for version in filed)
+
+
+def _is_counted(published: tuple[int, ...] | None, filed: tuple[int, ...]) -> bool:
+    """A kind of amount that too few firms reported is withheld from the totals, but those firms are in them."""
+    if published is None:
+        return False
+    differing = [place for place, amount in enumerate(filed) if published[place] != amount]
+    return all(place in MONEY and not published[place] for place in differing)
 
 
 def _previous(survey: ReturnRound) -> ReturnRound | None:

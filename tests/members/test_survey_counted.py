@@ -1,0 +1,35 @@
+"""A closed survey's page counts only the responses that the public totals lack."""
+
+import pytest
+from django.urls import reverse
+
+from members.models import FirmReturn
+from members.services.returns import close_round
+from tests.members import build_firms
+from tests.support.surfaces import text_at
+
+pytestmark = pytest.mark.usefixtures("db", "english", "cluster")
+LABEL = "Not yet in the public totals"
+
+
+@pytest.fixture
+def page(staff_client, staff):
+    """Six firms responded. Only two export, which is too few for a total of exports."""
+    for exports in (0, 0, 0, 0, 5000, 7000):
+        build_firms.firm_return(is_published=False, exports=exports, local_sales=100)
+    survey = build_firms.return_round()
+    close_round(return_round=survey, by=staff)
+    return lambda: " ".join(
+        text_at(staff_client, reverse("admin:members_returnround_change", args=[survey.pk])).split()
+    )
+
+
+def test_withheld_exports_leave_nobody_out(page):
+    assert LABEL not in page()
+
+
+@pytest.mark.parametrize("correction", [{"staff": 11}, {"local_sales": 200}])
+def test_unpublished_correction_is_counted(page, correction):
+    FirmReturn.objects.filter(exports=5000).update(**correction)
+
+    assert f"{LABEL} 1" in page()
