@@ -1,11 +1,16 @@
 """Invitations to represent a firm."""
 
 from django.db import models
+from django.db.models.functions import Cast, Concat
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from members.models.firm import Firm, Representative
 from persian.fields import user_link
+from post.delivery_state import UNDELIVERED
+from post.models import Message
+
+MESSAGE_KEY = "firm-invitation/"  # followed by the id
 
 
 class InvitationQuerySet(models.QuerySet["RepresentativeInvitation"]):
@@ -18,6 +23,15 @@ class InvitationQuerySet(models.QuerySet["RepresentativeInvitation"]):
             expires_at__gt=timezone.now(),
             invited_by__is_active=True,
         ).exclude(firm__state__in=[Firm.State.LEFT, Firm.State.DRAFT, Firm.State.MERGED])
+
+    def with_delivery(self) -> InvitationQuerySet:
+        """Add ``is_sent`` and ``is_undelivered``, from the outbox. While its message waits, both are false."""
+        key = Concat(models.Value(MESSAGE_KEY), Cast(models.OuterRef("pk"), models.CharField()))
+        message = Message.objects.filter(key=key)
+        return self.annotate(
+            is_sent=models.Exists(message.filter(state=Message.State.SENT)),
+            is_undelivered=models.Exists(message.filter(state__in=UNDELIVERED)),
+        )
 
 
 class RepresentativeInvitation(models.Model):

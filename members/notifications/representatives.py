@@ -9,6 +9,7 @@ from members.domain.confirmation_links import confirmation_token
 from members.domain.recipients import Recipient, Topic, recipients_of
 from members.domain.surveys.verdict_links import verdict_url
 from members.models import Firm, FirmReview, Representative, RepresentativeInvitation, ReturnRound
+from members.models.invitation import MESSAGE_KEY
 from members.notifications import message_kinds as kinds
 from persian.jalali import format_day
 from post.models import Message
@@ -119,7 +120,7 @@ def send_invitation(invitation: RepresentativeInvitation, token: str, *, is_take
         },
         language=firm.language,
         subject=_("Invitation to represent %(firm)s in the cluster"),
-        key=f"firm-invitation/{invitation.pk}",
+        key=f"{MESSAGE_KEY}{invitation.pk}",
         secret_until=invitation.expires_at,
         kind=kinds.INVITATION,
         about=invitation,

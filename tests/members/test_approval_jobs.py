@@ -209,4 +209,4 @@ def test_worker_invites_if_asked(wizard, answers, invited):
     run_waiting()
 
     assert RepresentativeInvitation.objects.count() == invited
-    assert ("Contacts invited: 3" in reopened(wizard)) is bool(invited)
+    assert ("Invitations queued: 3" in reopened(wizard)) is bool(invited)

@@ -54,7 +54,7 @@ def overview(request: HttpRequest, firm: Firm) -> dict[str, Any]:
         "people": [row for row in people if row.is_current or row.is_restorable],
         "contact": current_contact(firm, people),
         "is_reachable": is_reachable(firm),
-        "invitations": list(firm.invitations.open()),
+        "invitations": list(firm.invitations.open().with_delivery()),
         "may_remove": request.user.has_perm(STAFF_PERMISSION),
         "pending_change": firm.changes.filter(state=FirmChange.State.PENDING).first(),
     }
