@@ -18,6 +18,7 @@ SECTIONS = [
         {
             "setup": gettext_lazy("Setup guide"),
             "late": gettext_lazy("Entering earlier years"),
+            "returning": gettext_lazy("Catching up, or new to the job"),
             "navigation": gettext_lazy("Finding your way around"),
             "roles": gettext_lazy("Who does what"),
             "year": gettext_lazy("The annual cycle"),

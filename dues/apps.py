@@ -14,7 +14,7 @@ class DuesConfig(AppConfig):
         from dues import notifications, services
         from dues.domain.account import amounts_owed
         from dues.domain.balances import accounts_of, paid_for
-        from dues.hooks import erasing, merging, panels
+        from dues.hooks import activity, erasing, merging, panels
         from dues.hooks.data_checks import SUSPENDED_CHARGES, UNPAID_COURSES
         from dues.hooks.joining import fee_panel
         from dues.hooks.measures import MEASURES
@@ -32,6 +32,7 @@ class DuesConfig(AppConfig):
         clock.register(gettext_noop("publish dues totals"), services.publish_payments)
         clock.register(notifications.REMINDER_JOB, notifications.send_reminders)
         waiting.register(45, panels.waiting_items, is_cacheable=True)
+        activity.register_topics()
         registry.figures.register(5, panels.member_figure)
         registry.actions.register(60, panels.member_action)
         registry.timeline.register(60, panels.member_timeline)

@@ -8,7 +8,7 @@ class MarketConfig(AppConfig):
 
     def ready(self):
         from core.cache import deadlines
-        from market.hooks import merging, registration
+        from market.hooks import activity, merging, registration, upcoming
         from market.models import Need
 
         deadlines.register(Need.objects.filter(state=Need.State.OPEN), "deadline")
@@ -17,3 +17,5 @@ class MarketConfig(AppConfig):
         registration.register_requests()
         registration.register_privacy()
         merging.register_rules()
+        activity.register_topics()
+        upcoming.register_providers()

@@ -1,6 +1,7 @@
 """The morning digest of new pending tasks, with a weekly reminder of old ones for the secretariat."""
 
 import datetime as dt
+from collections import Counter
 
 from django.conf import settings
 from django.contrib.auth import get_user_model
@@ -10,9 +11,11 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
+from accounts.domain.access import can_open_admin
 from accounts.domain.link_tokens import PlainLink
 from accounts.models import User, WaitingNote
 from accounts.notifications.message_kinds import SUMMARY
+from accounts.registries.upcoming import list_events, next_days
 from accounts.registries.waiting import WaitingItem, items_for, people_with_work
 from persian.jalali import today
 from post.models import Message
@@ -22,6 +25,7 @@ from post.tasks.failed_jobs import do_each
 JOB = gettext_noop("morning letters")
 HOUR = 8  # in the time zone of the portal
 WEEK = dt.timedelta(days=7)
+DAYS_AHEAD = 7
 SECRETARIAT = "council.call_meeting"
 UNSUBSCRIBE = PlainLink("accounts.digest")
 
@@ -64,12 +68,20 @@ def message_key(user: User, day: dt.date) -> str:
     return f"waiting/{user.pk}/{day.isoformat()}"
 
 
+def count_upcoming(user: User) -> list[tuple[str, int]]:
+    """The next days' events by kind, the soonest first. Their titles stay behind the sign-in."""
+    events = list_events(user, next_days(DAYS_AHEAD)) if can_open_admin(user) else []
+    return list(Counter(event.kind for event in events).items())
+
+
 def write(user: User, items: list[WaitingItem], day: dt.date) -> None:
     stop_url = settings.SITE_URL + reverse("accounts:digest_stop", args=[UNSUBSCRIBE.token(user.pk)])
     context = {
         "stop_url": stop_url,
         "repeats": user.has_perm(SECRETARIAT),
         "items": items,
+        "upcoming": count_upcoming(user),
+        "days_ahead": DAYS_AHEAD,
         "site": settings.SITE_URL,
         "desk": reverse("admin:index" if user.is_staff else "accounts:home"),
     }

@@ -3,7 +3,10 @@
 from django import template
 from django.conf import settings
 
+from accounts.notifications import morning
+from accounts.registries import upcoming
 from accounts.services import drafts, retention
+from cluster_portal.dashboard import activity
 from handover.services.pack import jobs as full_exports
 from members.domain.surveys import suppression
 from members.services import exports, imports
@@ -28,6 +31,9 @@ def help_number(name: str) -> str:
         "import_members": limits.MAX_ROWS,
         "import_learners": people.MOST_ROWS,
         "preview_hours": wizard.KEPT_FOR // 3600,
+        "upcoming_days": upcoming.DAYS,
+        "digest_days": morning.DAYS_AHEAD,
+        "first_visit_days": activity.FIRST_VISIT.days,
         "row_firms": suppression.LEAST_FIRMS,
         "total_firms": suppression.LEAST_TOTAL,
         "unverified_days": retention.UNCONFIRMED.days,

@@ -14,7 +14,13 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 
 TABLE = "core_contentchange"
 WORKER_TABLES = ("post_signoflife", "post_setaside", "post_message", "post_channelstate", "post_shortlink")
-REQUEST_TABLES = ("django_session", "usersessions_usersession", "accounts_cacherow", "filing_idempotencykey")
+REQUEST_TABLES = (
+    "django_session",
+    "usersessions_usersession",
+    "accounts_cacherow",
+    "accounts_lastvisit",
+    "filing_idempotencykey",
+)
 HOUSEKEEPING = {TABLE, *WORKER_TABLES, *REQUEST_TABLES}  # every other table is content
 WRITE = re.compile(r'\s*(?:INSERT(?: OR \w+)? INTO|UPDATE|DELETE FROM) "?(?P<table>\w+)', re.IGNORECASE)
 NO_WRITE = re.compile(

@@ -18,8 +18,8 @@ from filing.hidden_rows import blanked_columns, exclude_sealed, readable_by
 from persian.jalali import format_day
 from post import kinds
 
-# Counters of guesses, keys of forms, short addresses: worth nothing to whoever takes over, and near to secrets.
-LEFT_OUT = {"accounts.CacheRow", "core.ContentChange", "filing.IdempotencyKey", "post.ShortLink"}
+# Counters of guesses, days of visits, keys of forms, short addresses: worth nothing to whoever takes over.
+LEFT_OUT = {"accounts.CacheRow", "accounts.LastVisit", "core.ContentChange", "filing.IdempotencyKey", "post.ShortLink"}
 # A column with a name like these is a secret until somebody looked at it; it is left out of any table.
 SECRET_NAMES = ("password", "secret", "token", "code_hash", "session_key", "otp", "private_key")
 # What no name tells: links in letters open a firm's or a learner's door.

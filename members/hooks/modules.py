@@ -20,7 +20,12 @@ register(
             "admin:members_firm_survey*",
         ),
         published=("reports:year_firms*",),
-        code=("members.views.desk.returns", "members.hooks.return_queues", "members.admin.staff.surveys"),
+        code=(
+            "members.views.desk.returns",
+            "members.hooks.return_queues",
+            "members.hooks.upcoming_surveys",
+            "members.admin.staff.surveys",
+        ),
         message_kinds=("members.survey_*",),
         jobs=("yearly returns", "closing of surveys"),
         help_pages=("surveys",),

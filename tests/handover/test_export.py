@@ -128,7 +128,13 @@ def test_tables_of_others_are_not_exported_and_of_our_own_none_is_forgotten():
 
     assert labels >= own - writing.LEFT_OUT
     assert {label.split(".")[0] for label in labels} & {"mfa", "account", "sessions", "usersessions"} == set()
-    assert {"accounts.CacheRow", "core.ContentChange", "filing.IdempotencyKey", "post.ShortLink"} == writing.LEFT_OUT
+    assert sorted(writing.LEFT_OUT) == [
+        "accounts.CacheRow",
+        "accounts.LastVisit",
+        "core.ContentChange",
+        "filing.IdempotencyKey",
+        "post.ShortLink",
+    ]
 
 
 def test_a_file_that_is_not_on_the_disk_is_listed_and_stops_nothing(administrator):

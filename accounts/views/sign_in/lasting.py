@@ -9,6 +9,7 @@ from django.contrib.sessions.models import Session
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
+from accounts.services.last_visit import record_visit
 from core.db.failover import is_reading_only
 
 READING = {"GET", "HEAD"}
@@ -27,7 +28,10 @@ class SessionStore(DatabaseStore):
 
 
 class LastingSessionMiddleware:
-    """Renews only sessions that the view accessed, so that public pages stay cacheable."""
+    """Renews only sessions that the view accessed, so that public pages stay cacheable.
+
+    A day's first renewal records the visit, for somebody who stays signed in overnight.
+    """
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -39,7 +43,10 @@ class LastingSessionMiddleware:
         if is_reading_only():
             session.modified = session.modified and request.method not in READING  # the page matters more
         elif session.accessed and ends_at and SESSION_KEY in session:
-            whole = dt.timedelta(seconds=session.get_expiry_age())
-            if ends_at < timezone.now() + whole - RENEWED_EVERY:
+            renewed_at = ends_at - dt.timedelta(seconds=session.get_expiry_age())
+            is_new_day = timezone.localdate(renewed_at) < timezone.localdate()
+            if is_new_day:
+                record_visit(user=request.user)
+            if is_new_day or renewed_at < timezone.now() - RENEWED_EVERY:
                 session.modified = True
         return response
