@@ -4,12 +4,17 @@ import re
 from collections.abc import Collection
 from functools import partial
 
+from django.db.models import Exists, OuterRef, Q
+
 from accounts.models import User
 from accounts.registries.activity import Record, Topic, register, rows_with
 from actionplans.models import ActionPlan, Payment, ProgressEntry, Verification
+from actionplans.services.payments import count_keys
 from core.admin.record_parts import admin_url
 from core.governance import gettext_lazy as _
 
+RETURNED = Verification.Verdict.RETURNED
+VERIFIED = Verification.Verdict.VERIFIED
 PLAN_KEY = re.compile(r"(?P<year>\d+)/\d+")
 REPORT_DAY = re.compile(r"@(?P<day>\d{4}-\d\d-\d\d)#")
 
@@ -23,13 +28,27 @@ def find_plans(keys: Collection[str], user: User) -> dict[str, Record]:
     return {key: plans[match[0]] for key, match in matches.items() if match[0] in plans}
 
 
-def find_reports(keys: Collection[str], user: User) -> dict[str, Record]:
-    """Without those that were withdrawn, replaced, or undone with their import, which the log records as returned."""
+def find_reports(keys: Collection[str], user: User, *, changed_to: str = "") -> dict[str, Record]:
+    """Without those that were withdrawn, replaced, or undone with their import, which the log records as returned.
+
+    With ``changed_to``, also without those on which the supervisor has since given that other verdict.
+    """
     days = {match["day"] for key in keys if (match := REPORT_DAY.search(key))}
-    rows = ProgressEntry.objects.retracted().select_related("activity__plan__year")
-    retracted = list(rows_with(rows, "as_of", days))
-    retracted_keys = ProgressEntry.objects.natural_keys(retracted).values() if retracted else ()
-    return find_plans(set(keys).difference(retracted_keys), user)
+    reports = ProgressEntry.objects.with_verdict().select_related("activity__plan__year")
+    is_void = reports.retracted_condition()
+    if changed_to:
+        other_verdicts = Verification.objects.filter(entry=OuterRef("pk")).exclude(verdict=changed_to)
+        is_void |= Q(Exists(other_verdicts), verdict=changed_to)
+    void = list(rows_with(reports.filter(is_void), "as_of", days))
+    void_keys = ProgressEntry.objects.natural_keys(void).values() if void else ()
+    return find_plans(set(keys).difference(void_keys), user)
+
+
+def find_payments(keys: Collection[str], user: User) -> dict[str, Record]:
+    """Without those that were reversed."""
+    reversed_rows = list(Payment.objects.filter(reversal__isnull=False).select_related("funding__plan__year"))
+    key_by_pk = count_keys({payment.funding for payment in reversed_rows})
+    return find_plans(set(keys).difference(key_by_pk[payment.pk] for payment in reversed_rows), user)
 
 
 def register_topics() -> None:
@@ -37,7 +56,6 @@ def register_topics() -> None:
         Topic,
         icon="plans",
         model=ProgressEntry,
-        find=find_reports,
         permissions=("actionplans.view_progressentry", "actionplans.view_actionplan"),
         names_author=True,
     )
@@ -45,15 +63,19 @@ def register_topics() -> None:
         Topic,
         icon="payment",
         model=Payment,
-        find=find_plans,
         permissions=("actionplans.view_payment", "actionplans.view_actionplan"),
         names_author=True,
     )
     register(
         20,
-        reports(title=_("Progress reports returned"), icon="undo", new=Verification.Verdict.RETURNED),
-        reports(title=_("Progress reports verified"), new=Verification.Verdict.VERIFIED),
-        reports(title=_("Progress reports recorded"), new="recorded"),
-        payments(title=_("Payments recorded"), new="recorded"),
-        payments(title=_("Payments reversed"), icon="undo", new="reversed"),
+        reports(
+            title=_("Progress reports returned"),
+            icon="undo",
+            new=RETURNED,
+            find=partial(find_reports, changed_to=VERIFIED),
+        ),
+        reports(title=_("Progress reports verified"), new=VERIFIED, find=partial(find_reports, changed_to=RETURNED)),
+        reports(title=_("Progress reports recorded"), new="recorded", find=find_reports),
+        payments(title=_("Payments recorded"), new="recorded", find=find_payments),
+        payments(title=_("Payments reversed"), icon="undo", new="reversed", find=find_plans),
     )

@@ -191,7 +191,7 @@ def indicator(plan=None, **fields):
     return Indicator.objects.create(plan=plan, **(values | fields))
 
 
-def approve(plan, decision=None, in_force_on=None):
+def approve(plan, decision=None, in_force_on=None, has_dates=None):
     """Freeze the plan's draft as its next baseline and mark it approved, as rows, for tests about something else."""
     decision = decision or adopted_decision()
     baseline = Baseline.objects.create(
@@ -203,7 +203,9 @@ def approve(plan, decision=None, in_force_on=None):
     )
     frozen = ("title", "title_en", "weight", "start", "finish", "profile")
     BaselineActivity.objects.bulk_create(
-        BaselineActivity(baseline=baseline, activity=row, **{name: getattr(row, name) for name in frozen})
+        BaselineActivity(
+            baseline=baseline, activity=row, has_dates=has_dates, **{name: getattr(row, name) for name in frozen}
+        )
         for row in plan.activities.all()
     )
     BaselineTarget.objects.bulk_create(
