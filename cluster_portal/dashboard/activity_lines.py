@@ -95,7 +95,7 @@ def read_entries(topics: list[Topic], user: User, since: dt.date) -> dict[tuple[
     rows = entries_of(topics).filter(at__gte=start).exclude(by=user)
     columns = ("at", "pk", "model", "object_key", "old", "new", "role", "by__full_name", "by__is_superuser")
     entries = defaultdict(list)
-    for entry in sorted(map(Entry._make, rows.values_list(*columns)), reverse=True):
+    for entry in sorted((Entry(*row) for row in rows.values_list(*columns)), reverse=True):
         entries[entry.model, entry.new].append(entry)
     return entries
 
