@@ -1,8 +1,8 @@
 """“Coming up” and “Recent activity” on the demo, and on ten times the demo.
 
 Run as ``python -m benchmarks.dashboard_lists``, on a database of its own. The larger portal has ten times the firms,
-decisions, enrolments and progress reports, ten copies of every other dated row of the next 30 days, and ten copies of
-the past year's audit entries. Aims: the two cards take at most 0.3 s, and a year of activity at most 1 s.
+decisions, enrolments and progress reports, and ten copies of most dated rows of the next 30 days and of the past
+year's audit entries. Aims: the two cards take at most 0.3 s, and a year of activity at most 1 s.
 """
 
 import datetime as dt
@@ -97,7 +97,7 @@ def time_request(client: Client, url: str) -> float:
 
 
 def copy_audit_entries() -> None:
-    """``grow`` logs its rows in the sample's earlier years, which the list does not reach."""
+    """``grow`` logs only four kinds of row, and most of them before the year that the list covers."""
     copy_rows(StateChange.objects.filter(pk__in=audit_entries().filter(at__gte=timezone.now() - YEAR).values("pk")))
 
 
