@@ -5,12 +5,24 @@ from django.db.models import Exists, Q
 
 _rooms = {}
 _readers = {}
+_versions = {}
 image_sources = {}  # filled by ``filing.public_images.register``
 
 
 def register(name, file_ids_visible_to):
     """``file_ids_visible_to(user)`` gives a queryset of ``StoredFile`` ids. Called in ``AppConfig.ready()``."""
     _rooms[name] = file_ids_visible_to
+
+
+def register_current_version(name, respond):
+    """``respond(request, file)`` gives the download to serve in place of a file that may be outdated, or None."""
+    _versions[name] = respond
+
+
+def current_version(request, file):
+    """For a user who may open the file. None if its stored bytes are to be served."""
+    responses = (respond(request, file) for respond in _versions.values())
+    return next((response for response in responses if response is not None), None)
 
 
 def visible_ids(user):

@@ -142,6 +142,7 @@ class ItemLine:
     errors: list = field(default_factory=list)
     is_current: bool = False
     paper_source: object = None
+    older_files: list = field(default_factory=list)
 
     @property
     def to_decide(self):

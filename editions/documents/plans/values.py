@@ -15,7 +15,7 @@ from persian.jalali import format_day
 class Edition(Enum):
     APPROVED = auto()
     DRAFT = auto()
-    PROPOSAL = auto()  # a draft with only the plans of one agenda item
+    PROPOSAL = auto()  # a draft with only the plans of one proposal
 
 
 class Effect(Enum):

@@ -5,19 +5,24 @@ import datetime as dt
 import pytest
 from django.contrib.auth.models import AnonymousUser, Permission
 from django.core.files.storage import default_storage
+from django.core.files.uploadedfile import SimpleUploadedFile
 
 from actionplans import services
 from actionplans.models import ActionPlan
 from council.models import Decision, Meeting, MeetingFile
+from council.services import add_file
+from filing.models import Withholding
 from tests.actionplans.build_plans import planning_year, proposed_decision
 from tests.council.editing import send
 from tests.council.pdf_text import text_of
 from tests.market.build_findings import finding
 from tests.support import build
 from tests.support.forms import submit_form
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 BUTTON = "Attach the plans"
+REPLACE = "Replace with the current plans"
 
 
 @pytest.fixture
@@ -42,14 +47,14 @@ def attached_text():
         return text_of(file.read())
 
 
-def test_one_press_shares_a_dated_paper(staff_client, editor, attach, decision):
+def test_one_press_shares_a_paper(staff_client, editor, attach, decision):
     assert "becomes public with the minutes" in staff_client.get(editor).text
 
     attach()
     paper = MeetingFile.objects.for_invitees().get()
 
     assert paper.agenda_item == decision.agenda_item
-    assert "۲۲ دی ۱۴۰۵" in paper.caption
+    assert paper.made_for == decision
     assert not MeetingFile.objects.visible_to(AnonymousUser())
 
 
@@ -79,12 +84,12 @@ def test_second_press_adds_nothing(attach):
     assert MeetingFile.objects.count() == 1
 
 
-def test_edited_plans_make_another_paper(attach):
+def test_edited_plans_need_no_other_paper(attach):
     attach()
     ActionPlan.objects.update(title="Trade mission")
 
-    assert "If it replaces an earlier one" in attach().text
-    assert MeetingFile.objects.count() == 2
+    assert "already attached" in attach().text
+    assert MeetingFile.objects.count() == 1
 
 
 def test_unsaved_confidentiality_counts(attach, decision):
@@ -124,3 +129,60 @@ def test_deferred_plans_can_be_attached(attach):
     attach()
 
     assert "Export" in attached_text()
+
+
+def upload(decision, name="plans-1403-draft-1403-02-01.pdf", **more):
+    item = decision.agenda_item
+    return add_file(meeting=item.meeting, item=item, upload=SimpleUploadedFile(name, PDF), by=None, **more)
+
+
+@pytest.fixture
+def older(decision):
+    """A file from before the portal recorded which it had generated."""
+    row = upload(decision)
+    MeetingFile.objects.update(generated_as=None)
+    return row
+
+
+def test_older_file_is_left_alone(attach, older):
+    attach()
+
+    assert MeetingFile.objects.get(pk=older.pk).file == older.file
+    assert MeetingFile.objects.count() == 2
+
+
+def test_older_file_is_replaced_on_request(staff_client, editor, decision, older):
+    other = upload(decision, "land.pdf")
+    submit_form(staff_client, editor, button=REPLACE)
+
+    assert list(MeetingFile.objects.values_list("made_for", "is_shared")) == [(None, False), (decision.pk, False)]
+    assert MeetingFile.objects.first() == other
+    assert REPLACE not in staff_client.get(editor).text
+
+
+def test_replacement_stays_withheld(staff_client, editor, older):
+    Withholding.objects.create(file=older.file, role="staff", reason="Prices")
+    submit_form(staff_client, editor, button=REPLACE)
+
+    assert MeetingFile.objects.get().file.withholding.reason == "Prices"
+
+
+def test_new_upload_is_not_replaced(staff_client, editor, decision):
+    row = upload(decision)
+
+    assert REPLACE not in staff_client.get(editor).text
+    assert send(staff_client, row.meeting, act=f"replace-{row.pk}").status_code == 422
+    assert MeetingFile.objects.get() == row
+
+
+def test_replacing_twice_is_refused(staff_client, older):
+    send(staff_client, older.meeting, act=f"replace-{older.pk}")
+
+    assert "already been replaced" in send(staff_client, older.meeting, act=f"replace-{older.pk}").text
+
+
+def test_decided_proposal_keeps_older_file(staff_client, editor, older):
+    Decision.objects.update(state="rejected")
+
+    assert REPLACE not in staff_client.get(editor).text
+    assert send(staff_client, older.meeting, act=f"replace-{older.pk}").status_code == 422
