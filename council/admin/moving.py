@@ -44,7 +44,7 @@ class MoveForm(forms.Form):
         field.label_from_instance = lambda one: f"{one} · {format_day(one.held_on)} · {one.get_state_display()}"
         if not may_add_meeting:
             field.required = True
-            field.empty_label = None
+            field.empty_label = gettext_lazy("Choose a meeting")
             del self.fields["held_on"]
 
     def clean(self) -> dict[str, Any]:

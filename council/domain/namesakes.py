@@ -51,3 +51,20 @@ def join_person(holder: Holder, person: Person, others: list[Holder]) -> None:
 
 def describe_person(person: Person) -> str:
     return " + ".join(one.description for one in person)
+
+
+def distinguishing_facts(holder: Holder) -> tuple[object, str]:
+    """The firm or else the institution, and the note. Lists cannot tell apart two people for whom they are equal."""
+    firm = search_key(getattr(holder, "firm_name", ""))
+    return firm or holder.institution_id, search_key(holder.note)
+
+
+def find_lookalike(holder: Holder, first: dt.date, last: dt.date | None, ignored: object = None) -> Holder | None:
+    """Another person in that period whom nothing tells from ``holder``."""
+    seats = Seat.objects.overlapping(first, last).order_by("pk")
+    everybody: list[Holder] = [*seats, *(one for one in pending_appointments() if begins_by(one, last))]
+    name = search_key(holder.person)
+    named = [one for one in everybody if search_key(one.person) == name and one not in (holder, ignored)]
+    own = find_person(holder, named)
+    facts = distinguishing_facts(holder)
+    return next((one for one in named if one not in own and distinguishing_facts(one) == facts), None)

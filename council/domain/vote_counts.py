@@ -79,7 +79,7 @@ def named_votes(decision: Decision, quorum: Quorum) -> dict[Elector, str]:
         if own:
             by_name[elector] = own[0]
     if votes:
-        person = next(iter(votes.values())).seat.shown_person
+        person = next(iter(votes.values())).seat.listed_name
         raise ValidationError(_("%(person)s is not entitled to vote.") % {"person": person})
     choices = list(by_name.values())
     decision.votes_for, decision.votes_against, decision.votes_abstain = map(choices.count, Vote.Choice.values)

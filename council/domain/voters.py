@@ -118,6 +118,6 @@ def backdated_changes(ballot: Ballot, papers: Sequence[BallotPaper]) -> Backdate
     not_asked = _("%(person)s was not asked to vote, but the records now show that they held a voting seat on %(day)s.")
     return BackdatedChanges(
         [was_asked % {"person": paper.person, "day": day} for paper in removed]
-        + [not_asked % {"person": seat.shown_person, "day": day} for seat in added],
+        + [not_asked % {"person": seat.listed_name, "day": day} for seat in added],
         "".join([*(f"-{paper.pk}" for paper in removed), *(f"+{seat.pk}" for seat in added)]),
     )

@@ -6,7 +6,7 @@ from council.models.brand import BrandVersion
 from council.models.cluster import Cluster, ProgramYear, Section
 from council.models.decision import Decision
 from council.models.followup import ActionItem, Agreement
-from council.models.institution import CouncilRule, Institution, Seat
+from council.models.institution import Institution, Seat
 from council.models.invitation import Comment, EditorDraft, Invitation
 from council.models.meeting import AgendaItem, Attendance, Interest, Meeting, Remark
 from council.models.minutes import Correction, Minutes, TakenBackMinutes
@@ -14,6 +14,7 @@ from council.models.office import SitePage
 from council.models.paper import MeetingFile
 from council.models.paper_minutes import PaperMinutes
 from council.models.revocation import Revocation
+from council.models.rule import CouncilRule
 from council.models.source import Source, Statement
 from council.models.voting import SeatElection, Vote
 from council.models.words import DecisionWords

@@ -143,9 +143,9 @@ def seat_changes(meeting: Meeting, before: set[Seat]) -> Iterator[str]:
     after = set(Seat.objects.in_force(meeting.held_on))
     for seat in sorted(before ^ after, key=lambda seat: seat.pk):
         if seat in after:
-            yield _("%(person)s held a seat on the new date, but not on the old one.") % {"person": seat.shown_person}
+            yield _("%(person)s held a seat on the new date, but not on the old one.") % {"person": seat.listed_name}
         else:
-            yield _("%(person)s did not hold a seat on the new date.") % {"person": seat.shown_person}
+            yield _("%(person)s did not hold a seat on the new date.") % {"person": seat.listed_name}
     if meeting.is_open:
         meeting.attendances.filter(seat__in=before - after, status=Attendance.Status.UNRECORDED).delete()
 

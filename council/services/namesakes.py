@@ -1,9 +1,11 @@
-"""Keeping the seats of one person under one name."""
+"""Keeping the seats of one person under one name, and those of two people of one name apart."""
 
 from django.db import transaction
 
+from council.domain.electorate import people_of, shared_names
 from council.domain.namesakes import Holder
 from council.models import Seat, SeatElection
+from persian.text import search_key
 
 
 @transaction.atomic
@@ -16,3 +18,13 @@ def copy_name(*, source: Seat, holders: list[Holder]) -> None:
         seat.namesake = source.namesake
         seat.row_version += 1
         seat.save(update_fields=["former_names", "person", "namesake", "row_version"])
+
+
+def mark_namesakes() -> None:
+    """Update ``Seat.is_name_shared``. Call it after adding, editing or deleting a seat."""
+    seats = list(Seat.objects.only("person", "user", "namesake", "is_name_shared"))
+    shared = shared_names(people_of(seats))
+    for seat in seats:
+        is_shared = search_key(seat.person) in shared
+        if seat.is_name_shared != is_shared:
+            Seat.objects.filter(pk=seat.pk).update(is_name_shared=is_shared)

@@ -31,7 +31,7 @@ def tell_minutes(meeting: Meeting) -> None:
     guests = people_on(seats.select_related("user").order_by("pk"))
     reached = [guest for guest in guests if can_reach(guest.address)]
     made = [compose(guest, meeting, decisions, [task for task in tasks if is_theirs(task, guest)]) for guest in reached]
-    meeting.outcome = queue(made, unreachable=[one.seats[0].shown_person for one in guests if one not in reached])
+    meeting.outcome = queue(made, unreachable=[one.seats[0].listed_name for one in guests if one not in reached])
 
 
 def is_theirs(task: ActionItem, guest: Guest) -> bool:

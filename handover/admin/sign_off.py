@@ -15,6 +15,7 @@ from actionplans.models.undecided import undecided
 from core.admin.confirmation import confirm_step
 from core.admin.pages import for_who_may
 from council.domain.proposal_links import proposal_url
+from council.domain.second_calls import lacked_quorum
 from council.models import Meeting
 from handover.admin.forms import ClosingForm
 from handover.domain.standing import missing_of
@@ -38,7 +39,7 @@ class SignOffForm(forms.Form):
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
         meetings = Meeting.objects.filter(state__in=Meeting.OPEN).select_related("year").order_by("held_on", "pk")
-        recent = meetings.filter(held_on__gte=today() - RECENT)
+        recent = [one for one in meetings.filter(held_on__gte=today() - RECENT) if not lacked_quorum(one)]
         self.fields["meeting"] = MeetingField(
             meetings,
             label=_("Add to the agenda of"),

@@ -45,8 +45,8 @@ def add_seat(client, **values):
     return submit_form(client, reverse("admin:council_seat_add"), typed)
 
 
-def appoint(client, decision):
-    typed = {"decision": decision.pk, "person": NAME, "role": "actor"}
+def appoint(client, decision, **values):
+    typed = {"decision": decision.pk, "person": NAME, "role": "actor"} | values
     return submit_form(client, reverse("admin:council_seatelection_add"), typed)
 
 
@@ -84,14 +84,14 @@ def test_same_person_keeps_one_role(staff_client, first):
 
 def test_two_accounts_need_no_question(staff_client):
     build.seat(NAME, user=build.user(NAME, is_staff=True))
-    add_seat(staff_client, user=build.user(NAME, is_staff=True).pk).accepted(may_warn=True)
+    add_seat(staff_client, user=build.user(NAME, is_staff=True).pk, firm_name="Dez").accepted(may_warn=True)
 
     assert count_people() == 2
 
 
 def test_second_seat_of_one_of_two_accounts(staff_client):
     _one, other = (build.seat(NAME, user=build.user(NAME, is_staff=True)) for _ in range(2))
-    answer(add_seat(staff_client), f"seat-{other.pk}").accepted(may_warn=True)
+    answer(add_seat(staff_client, firm_name="Dez"), f"seat-{other.pk}").accepted(may_warn=True)
 
     assert count_people() == 2
     assert Seat.objects.latest("pk").user == other.user
@@ -173,7 +173,7 @@ def test_two_appointments_of_one_name(staff_client):
     build.rule()
     decision = proposal(held_meeting([build.seat()]))
     appoint(staff_client, decision).accepted()
-    answer(appoint(staff_client, decision), "other").accepted()
+    answer(appoint(staff_client, decision, note="Dezful"), "other").accepted()
     services.adopt_decision(decision=decision, by=None)
 
     assert count_people() == 3

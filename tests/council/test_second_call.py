@@ -5,15 +5,19 @@ import datetime as dt
 import pytest
 import time_machine
 from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from pytest_django.asserts import assertContains, assertNotContains
 
 from council import services
+from council.domain.minutes.canonical import call_facts
 from council.models import AgendaItem, Decision, Meeting, Vote
 from council.services.early_start import can_hold_today, hold_today
 from persian.jalali import format_day
 from tests.council.build_council import ready
 from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.papers import PDF
 
 pytestmark = pytest.mark.django_db
 
@@ -108,3 +112,63 @@ def test_who_was_there_is_recorded_first(facilitator):
 
     with pytest.raises(services.meetings.ValidationError):
         services.call_second_time(meeting=meeting, held_on=meeting.held_on + NEXT_WEEK, by=facilitator)
+
+
+def cancelled_second(first, by, weeks=1):
+    second = services.call_second_time(meeting=first, held_on=first.held_on + weeks * NEXT_WEEK, by=by)
+    return services.move_meeting(meeting=second, state="cancelled", by=by, why="Snow")
+
+
+def offers_second_call(client, meeting):
+    page = client.get(reverse("admin:council_meeting_board", args=[meeting.pk]))
+    return reverse("admin:council_meeting_second_call", args=[meeting.pk]) in page.text
+
+
+@pytest.mark.parametrize("start", ["first", "cancelled", "cancelled after final minutes"])
+def test_cancelled_second_call_is_issued_again(desk, facilitator, start):
+    decision, first = missed()
+    cancelled_second(first, facilitator)
+    cancelled = cancelled_second(first, facilitator, weeks=2)
+    if "final" in start:
+        services.move_meeting(meeting=first, state="confirmed", by=facilitator)
+    origin = first if start == "first" else cancelled
+    assert offers_second_call(desk, origin)
+
+    day = first.held_on + 3 * NEXT_WEEK
+    submit_form(desk, reverse("admin:council_meeting_second_call", args=[origin.pk]), {"held_on": format_day(day)})
+    decision.refresh_from_db()
+    again = decision.agenda_item.meeting
+
+    assert (again.call, again.held_on, again.state) == (2, day, "draft")
+    assert again.is_too_early_on(first.held_on)
+    assert not offers_second_call(desk, first)
+    assert not offers_second_call(desk, cancelled)
+    with pytest.raises(ValidationError):
+        services.call_second_time(meeting=origin, held_on=day, by=facilitator)
+
+
+def test_repeated_second_call_names_the_first(facilitator):
+    _decision, first = missed()
+    cancelled = cancelled_second(first, facilitator)
+    build.meeting(held_on=first.held_on + NEXT_WEEK)
+    again = services.call_second_time(meeting=cancelled, held_on=first.held_on + 2 * NEXT_WEEK, by=facilitator)
+
+    assert call_facts(again) == {"first_call": first.held_on.isoformat()}
+
+
+def test_repeated_second_call_takes_the_newest_papers(facilitator):
+    _decision, first = missed()
+    second = services.call_second_time(meeting=first, held_on=first.held_on + NEXT_WEEK, by=facilitator)
+    services.add_file(meeting=second, upload=SimpleUploadedFile("map.pdf", PDF), by=facilitator)
+    services.move_meeting(meeting=second, state="cancelled", by=facilitator, why="Snow")
+    again = services.call_second_time(meeting=first, held_on=first.held_on + NEXT_WEEK, by=facilitator)
+
+    assert again.files.get().file.name == "map.pdf"
+
+
+def test_nothing_left_needs_no_second_call(desk, facilitator):
+    _decision, first = missed()
+    cancelled = cancelled_second(first, facilitator)
+    services.move_to_meeting(item=cancelled.agenda.get(), meeting=build.meeting(state="draft"), by=facilitator)
+
+    assert not offers_second_call(desk, cancelled)

@@ -224,7 +224,7 @@ def is_typed(cells):
 
 def name_in_minutes(line):
     """«نام (سمت)», with who sat in and from when."""
-    text = f"{line.seat.shown_person} ({line.seat.get_role_display()})"
+    text = str(line.seat)
     if line.presence.value == "alternate":
         text += _(", represented by %(alternate)s") % {"alternate": line.alternate.value}
     if line.arrived.value:

@@ -152,7 +152,7 @@ def speaker_of(head, owners):
 
 def find_seat(text, seats):
     """The one seat that a text names by its holder or its role; None when in doubt."""
-    return only(seats, text, lambda row: [row.person, row.person_en, str(row.get_role_display())])
+    return only(seats, text, lambda row: [row.person, row.person_en, row.listed_name, str(row.get_role_display())])
 
 
 def find_owner(text, owners):
@@ -218,7 +218,7 @@ def in_words(captured, owners):
     if captured.by_majority:
         parts.append(str(BY_MAJORITY))
     if captured.kind == Kind.ACTION:
-        named = {value: seat.shown_person if seat else str(row) for value, seat, row in owners}
+        named = {value: seat.listed_name if seat else str(row) for value, seat, row in owners}
         parts.append(named.get(captured.owner) or str(_("owner not identified yet")))
         parts.append(format_day(captured.due_on) if captured.due_on else str(_("no deadline")))
     return str(_(", ")).join(parts)

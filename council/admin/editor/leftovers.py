@@ -91,5 +91,5 @@ def lost_votes(board, fields):
                 if line.counts
                 else _("%(person)s is not entitled to vote.")
             )
-            lost.append(reason % {"person": line.seat.shown_person})
+            lost.append(reason % {"person": line.seat.listed_name})
     return lost

@@ -13,6 +13,7 @@ from persian.digits import to_latin
 
 Status = Attendance.Status
 ALTERNATE = "alternate"
+BETWEEN_NAMES = re.compile(r"[,،;؛](?![^()]*\))")  # not within the brackets after a namesake
 DASHES = ("-", "–", "—")  # typed for a remark without text
 
 
@@ -194,11 +195,11 @@ class InterestRow(Row):
 
     @property
     def text(self):
-        return _(", ").join(row.seat.shown_person for row in self.declared)
+        return _(", ").join(row.seat.listed_name for row in self.declared)
 
     def write(self, column, value):
         self.named = []
-        for name in filter(None, (part.strip() for part in re.split("[,،;؛]", value))):
+        for name in filter(None, (part.strip() for part in BETWEEN_NAMES.split(value))):
             seat = find_seat(name, [row.seat for row in self.there])
             if seat is None:
                 raise ValidationError(
@@ -210,7 +211,7 @@ class InterestRow(Row):
         for row in self.named:
             if row.pk is None or row.status != Status.PRESENT:
                 text = _("%(person)s is not recorded as present. Only members who are present can declare an interest.")
-                raise ValidationError({"text": text % {"person": row.seat.shown_person}})
+                raise ValidationError({"text": text % {"person": row.seat.listed_name}})
         Interest.objects.filter(agenda_item=self.item).exclude(attendance__in=self.named).delete()
         for row in self.named:
             Interest.objects.get_or_create(agenda_item=self.item, attendance=row)

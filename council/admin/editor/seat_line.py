@@ -28,7 +28,9 @@ class SeatLine:
     def office(self) -> list[object]:
         """What the page says of the seat: the role or for whom one supports the council, and who has no vote."""
         place = self.seat.institution if self.seat.role == Seat.Role.SUPPORT else None
-        distinction = self.seat.distinction if self.has_namesake and not place else ""
+        distinction = ""
+        if self.has_namesake:
+            distinction = self.seat.shown_note if place else self.seat.distinction
         facts = (place or self.seat.get_role_display(), distinction, not self.seat.is_voting and _("non-voting"))
         return [one for one in facts if one]
 

@@ -3,7 +3,8 @@
 from collections.abc import Iterable
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Count, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 
 from accounts.models import User
 from council.models import Attendance, Decision, Meeting, Vote
@@ -11,10 +12,19 @@ from council.registries.panels import member_record_panels
 
 
 def record_counts(user: User) -> dict[str, int]:
-    """Two queries."""
-    rows = _attendances(user).exclude(status=Attendance.Status.UNRECORDED).order_by()
-    recorded = _one_per_meeting(rows.only("meeting", "status", "by_alternate"))
-    return {"attended": sum(map(_was_present, recorded)), "recorded": len(recorded), "voted": _votes(user).count()}
+    """One query. The holder of two seats attends a meeting once."""
+    recorded = _attendances(user).exclude(status=Attendance.Status.UNRECORDED)
+    attended = recorded.filter(status=Attendance.Status.PRESENT, by_alternate="")
+    counts = User.objects.filter(pk=user.pk).values(
+        attended=_count(attended, "meeting"), recorded=_count(recorded, "meeting"), voted=_count(_votes(user), "pk")
+    )
+    return dict(counts.get())
+
+
+def _count(rows: QuerySet[Any], column: str) -> Coalesce:
+    """The number of distinct values among one person's rows, as a subquery."""
+    counted = rows.order_by().values("seat__user").annotate(count=Count(column, distinct=True))
+    return Coalesce(Subquery(counted.values("count")), 0)
 
 
 def record_context(user: User) -> dict[str, Any]:
