@@ -42,19 +42,21 @@ def main() -> None:
     settings.CACHE_PAGES = True
     build.cluster()
     user = build.user(is_staff=True, is_superuser=True)
-    client = Client()
+    client = Client(SERVER_NAME="localhost")
     client.force_login(user)
     for year, count in ((1402, 9), (1403, 90)):
         proposal = propose(year, count)
         (paper,) = attach_generated(item=proposal.agenda_item, source=PROPOSED_PLANS, by=user)
         limit = SECONDS if count == 9 else SECONDS * GROWTH
+        download(client, paper)  # loads the URLs and views, as a running server has
         retitle("ویرایش اول")
         report_aim(f"first download, {count} plans", measure(partial(download, client, paper)), limit, " s")
         report_aim(f"cached download, {count} plans", measure(partial(download, client, paper)), CACHED_SECONDS, " s")
         retitle("ویرایش دوم")
         defer = partial(settle_decision, decision=proposal, state=Decision.State.DEFERRED, by=user)
         report_aim(f"closing, {count} plans", measure(defer), limit, " s")
-        assert not MeetingFile.objects.pending().exists()
+        if MeetingFile.objects.pending().exists():
+            raise SystemExit("The paper was not stored.")
 
 
 def propose(number: int, count: int) -> Decision:
@@ -80,7 +82,8 @@ def retitle(words: str) -> None:
 
 def download(client: Client, paper: MeetingFile) -> None:
     response = client.get(reverse("filing:file", args=[paper.file_id]), secure=True)
-    assert response.getvalue().startswith(b"%PDF"), response.status_code
+    if not response.getvalue().startswith(b"%PDF"):
+        raise SystemExit(f"The download answered {response.status_code}.")
 
 
 def measure(act: Callable[[], object]) -> float:

@@ -34,7 +34,7 @@ def left_at_cancelled(items: Iterable[AgendaItem]) -> list[AgendaItem]:
 
 def earlier_calls(second: Meeting) -> list[Meeting]:
     """The meetings whose items a second call took over, directly or through cancelled second calls."""
-    found = []
+    found: list[Meeting] = []
     for meeting in Meeting.objects.filter(agenda__carried_to__meeting=second).select_related("year").distinct():
         found += earlier_calls(meeting) if is_cancelled_second(meeting) and meeting.pk < second.pk else [meeting]
     return found

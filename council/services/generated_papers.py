@@ -123,6 +123,8 @@ def store_snapshot(row: MeetingFile, by: User | None = None) -> None:
 
     The meeting's version stays, because nothing changes that somebody could be editing.
     """
+    if not (row.snapshot and row.generated_as):
+        return
     content = PaperContent(**row.snapshot)
     pdf = typeset(row.generated_as, content)
     with transaction.atomic():

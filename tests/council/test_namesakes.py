@@ -244,6 +244,7 @@ def test_import_asks_about_a_second_row(staff_client):
     Wizard(staff_client, "seats", [HEADS, row(), row()]).choose("another").write()
 
     assert count_people() == 2
+    assert Seat.objects.filter(is_name_shared=True).count() == 2
 
 
 def test_repeated_import_asks_nothing(staff_client, second):

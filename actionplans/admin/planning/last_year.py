@@ -25,7 +25,7 @@ def get_last_year_context(year: ProgramYear, rows: list[PlanRow]) -> dict[str, A
     last_year = read_last_year(year.year) if continued and not has_begun else None
     if last_year is None or continued.isdisjoint(last_year.plans):
         return {}
-    pasts = {pk: past_of(result) for pk, result in last_year.plans.items()}
+    pasts: dict[int | None, Past] = {pk: past_of(result) for pk, result in last_year.plans.items()}
     for row in rows:
         row.past = pasts.get(row.plan.copied_from_id)
     return {

@@ -15,7 +15,7 @@ def record_counts(user: User) -> dict[str, int]:
     """One query. The holder of two seats attends a meeting once."""
     recorded = _attendances(user).exclude(status=Attendance.Status.UNRECORDED)
     attended = recorded.filter(status=Attendance.Status.PRESENT, by_alternate="")
-    counts = User.objects.filter(pk=user.pk).values(
+    counts: QuerySet[Any, Any] = User.objects.filter(pk=user.pk).values(
         attended=_count(attended, "meeting"), recorded=_count(recorded, "meeting"), voted=_count(_votes(user), "pk")
     )
     return dict(counts.get())
