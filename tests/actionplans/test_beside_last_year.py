@@ -41,7 +41,7 @@ def line(plan, millions, **fields):
 
 def past_cells(client, part="tbody"):
     page = html.fromstring(client.get(reverse("admin:actionplans_year", args=[1404])).text)
-    return [" ".join(cell.text_content().split()) for cell in page.xpath(f"//{part}//td[contains(@class, 'past')]")]
+    return [" ".join(cell.text_content().split()) for cell in page.xpath(f"//{part}//td[@class='past']//p")]
 
 
 def begin_url():
