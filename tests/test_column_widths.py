@@ -15,6 +15,7 @@ from accounts.hooks import addresses_to_mend
 from accounts.services.contact_codes import code_hash
 from actionplans.registries import measures
 from council.models import Institution, Seat
+from editions.hooks.plan_document import PROPOSED_PLANS
 from filing.models import StateChange
 from filing.services import record_change
 from filing.uploads import TYPES, safe_name
@@ -96,6 +97,7 @@ BY_FIRM = SimpleNamespace(firm_id=None, institution_id=LAST, buyer_id=None, buye
 
 # What the code puts into each column that no person types, at its longest.
 COMPUTED = {
+    "council.MeetingFile.generated_as": lambda: f"{PROPOSED_PLANS.kind}/1499",
     "filing.StoredFile.name": lambda: safe_name("a" * 400 + ".xlsx"),
     "filing.StoredFile.content_type": lambda: longest_of(TYPES.values()),
     "filing.StateChange.role": role,

@@ -178,7 +178,8 @@ def test_new_upload_is_not_replaced(staff_client, editor, decision):
 def test_replacing_twice_is_refused(staff_client, older):
     send(staff_client, older.meeting, act=f"replace-{older.pk}")
 
-    assert "already been replaced" in send(staff_client, older.meeting, act=f"replace-{older.pk}").text
+    assert send(staff_client, older.meeting, act=f"replace-{older.pk}").status_code == 422
+    assert MeetingFile.objects.count() == 1
 
 
 def test_decided_proposal_keeps_older_file(staff_client, editor, older):
