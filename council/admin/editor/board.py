@@ -146,6 +146,7 @@ class ItemLine:
     errors: list = field(default_factory=list)
     is_current: bool = False
     paper_source: object = None
+    older_files: list = field(default_factory=list)
 
     @property
     def to_decide(self):
@@ -231,7 +232,7 @@ def is_typed(cells):
 
 def name_in_minutes(line):
     """«نام (سمت)», with who sat in and from when."""
-    text = f"{line.seat.shown_person} ({line.seat.get_role_display()})"
+    text = str(line.seat)
     if line.presence.value == "alternate":
         text += _(", represented by %(alternate)s") % {"alternate": line.alternate.value}
     if line.arrived.value:
