@@ -135,6 +135,24 @@ def test_new_until_read(desk, scene):
     assert comments_item().count == 0
 
 
+def test_planning_page_has_comments(desk, scene):
+    enter(desk, scene)
+    comment_by_link(scene, scene.zahra, "نظر کلی")
+    comment_by_link(scene, scene.zahra, "درباره بند دیگر", item=build.agenda_item(scene.meeting))
+    shown = plain(desk.get(english_url("admin:actionplans_year", 1404)).text)
+    assert TEXT in shown.partition("Joint market")[2].partition("Trade fair")[0]
+    assert "Members’ comments on all the plans نظر کلی Through Zahra Karimi’s invitation" in shown
+    assert "درباره بند دیگر" not in shown
+
+
+def test_namesakes_are_told_apart(desk, scene):
+    for note in ("اهواز", "دزفول"):
+        build.seat("محمد حسینی", note=note, is_name_shared=True)
+    page = desk.get(english_url("admin:council_agendaitem_comment", scene.item.pk))
+    assert "محمد حسینی · اهواز" in plain(page.text)
+    assert "محمد حسینی · دزفول" in plain(page.text)
+
+
 def test_only_added_comment_is_public(desk):
     scene = next_year()
     call(scene)
