@@ -6,10 +6,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from council import services
 from council.domain.electorate import quorum_of
+from council.domain.second_calls import was_called_again
 from council.models import ActionItem, AgendaItem, Attendance, Decision, Meeting, ProgramYear, Remark, Seat
 from council.services.early_start import hold_today
 from council.services.meeting_dates import correct_meeting_date
-from council.services.second_call import was_called_again
 from council.services.taking_back import take_back_step
 from tests.simulation.council.records import admin_url
 from tests.simulation.machine import action
@@ -110,7 +110,8 @@ class MeetingActions:
     @action(weight=25)
     def call_second_time(self):
         held = Meeting.objects.filter(state="held", call=1, agenda__decisions__state="proposed").order_by("pk")
-        meeting = self.pick(one for one in held if not quorum_of(one).is_met and not was_called_again(one))
+        missed = (one for one in held if not quorum_of(one).is_met)
+        meeting = self.pick(one for one in missed if not was_called_again(one.agenda.all()))
         day = self.day_for_meeting()
         self.record_attendance(meeting, absent=1)
         second = services.call_second_time(meeting=meeting, held_on=day, by=self.facilitator)

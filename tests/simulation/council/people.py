@@ -72,7 +72,12 @@ class PeopleActions:
         first = self.pick(self.sitting().filter(role="actor"))
         is_same = self.chance(0.3)
         self.note(f"{first.person}, {'the same person' if is_same else 'another person'}")
-        typed = {"person": first.person, "role": "actor", "valid_from": self.today}
+        typed = {
+            "person": first.person,
+            "role": "actor",
+            "valid_from": self.today,
+            "note": f"No. {Seat.objects.count()}",
+        }
         page = self.browser(self.staff).open(admin_url("council_seat_add")).form("person").submit(typed)
         answers = page.tree.xpath("//input[@type='radio'][@name='which_person']/@value")
         assert answers, "Nobody asked whether it is the same person"
