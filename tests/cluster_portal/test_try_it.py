@@ -8,11 +8,13 @@ from django.core.files.base import ContentFile
 from django.utils import translation
 
 from actionplans import services
-from cluster_portal.try_it import edit_tour, evidence_tour
+from cluster_portal.try_it import edit_tour, evidence_tour, proposal_tour
+from council.models import Meeting, Seat
 from filing.uploads import store_file
 from persian.jalali import today
 from persian.templatetags.persian import paired_year
 from tests.actionplans.approved_plan import NOW, running_plan
+from tests.council.build_overview import next_year, propose_all
 from tests.support import build
 
 pytestmark = pytest.mark.django_db
@@ -29,6 +31,16 @@ def test_tour_follows_meeting_date(plan, days, stage):
     build.meeting(held_on=today() + dt.timedelta(days=days), state="called", starts_at=dt.time(10), place="Hall")
 
     assert edit_tour()["meeting"] == stage
+
+
+def test_tour_opens_only_sample_invitation(client):
+    propose_all(next_year())
+    assert proposal_tour() is None
+    Meeting.objects.update(is_sample=True)
+    assert proposal_tour() is None
+    Seat.objects.update(is_sample=True)
+
+    assert "۳ برنامه عمل برای سال ۱۴۰۴" in client.get(proposal_tour()["invitation_url"]).text
 
 
 def test_editing_ends_with_year(plan):

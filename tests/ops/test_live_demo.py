@@ -12,7 +12,7 @@ from accounts.views.demo_sign_in import demo_record
 from actionplans.models import ActionPlan, Payment, ProgressEntry, Verification
 from core.db.statistics import count_rows_anew
 from core.db.validation import trusted_data
-from council.models import Cluster, Meeting, ProgramYear
+from council.models import Cluster, Comment, Meeting, ProgramYear
 from editions.models import YearEdition
 from filing.models import StateChange
 from ops.demo import steps
@@ -87,7 +87,7 @@ def test_the_sample_reaches_today_and_nothing_lies_in_the_future(path, today, ye
     assert ProgressEntry.objects.waiting().filter(as_of=to_gregorian(*last_report)).exists()
     assert sorted(YearEdition.objects.published().values_list("year__year", flat=True)) == reports
     plans = ActionPlan.objects.filter(year__year__gte=today[0]).order_by("year__year")
-    assert list(plans.values_list("state", "is_sample")) == 2 * [("running", True)] + 2 * [("draft", True)]
+    assert list(plans.values_list("state", "is_sample")) == 2 * [("running", True)] + 2 * [("proposed", True)]
     assert (Meeting.objects.get(state="called").held_on - to_gregorian(*today)).days in (7, 8, 9)
     for model, field in ((StateChange, "at"), (Verification, "at"), (Payment, "recorded_at")):
         assert not model.objects.filter(**{f"{field}__gt": now}).exists()
@@ -135,6 +135,15 @@ def test_removing_the_sample_gives_the_programme_its_reported_length_back(path):
         remove_sample()
 
     assert (programme(), demo_record(), later_years()) == ((3, 3, 1403), None, {1403: "planning"})
+
+
+@pytest.mark.long
+def test_next_meeting_has_commented_proposal(path):
+    with on(1404, 2, 10):
+        run(path, "--live")
+
+    assert ActionPlan.objects.awaiting_approval().count() == 2
+    assert set(Comment.objects.values_list("came_by", flat=True)) == {"link", "phone"}
 
 
 def test_without_the_flag_the_sample_ends_where_its_files_end(path):

@@ -2,8 +2,9 @@
 
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import Q
+from django.utils import translation
 
-from council.models import ActionItem, Meeting
+from council.models import ActionItem, Meeting, Seat
 from editions.documents.interim.reading import Document
 from editions.domain.document.values import day, texts
 
@@ -15,13 +16,20 @@ def follow_up_facts(meeting: Meeting) -> Document:
     was_open = Q(closed_on=None) | Q(closed_on__gte=meeting.held_on)
     items = ActionItem.objects.visible_to(AnonymousUser()).filter(was_open, meeting__in=earlier)
     return {
-        "action_items": [action_item_row(item) for item in items.select_related("seat", "institution")],
+        "action_items": [action_item_row(item) for item in items.select_related("seat__institution", "institution")],
         "unpublished": earlier.exclude(state=Meeting.State.PUBLISHED).count(),
     }
 
 
+def name_in(language: str, seat: Seat) -> str:
+    with translation.override(language):
+        return seat.listed_name
+
+
 def action_item_row(item: ActionItem) -> Document:
-    if item.seat:
+    if item.seat and item.seat.has_namesake:
+        owner = texts(*(name_in(language, item.seat) for language in ("fa", "en")))
+    elif item.seat:
         owner = texts(item.seat.person, item.seat.person_en)
     else:
         owner = texts(item.institution.name, item.institution.name_en)

@@ -44,6 +44,13 @@ def test_item_has_owner_and_deadline(earlier, meeting):
     assert "Chamber; deadline 22 October 2024" in text
 
 
+def test_namesake_owner_is_told_apart(earlier, meeting):
+    owner = build.seat("محمد حسینی", person_en="M. Hosseini", note="دزفول", note_en="Dezful", is_name_shared=True)
+    build.action_item(earlier, text_en="Rent a hall", seat=owner)
+
+    assert "M. Hosseini (Dezful)" in sections_of(document_of(AUTUMN, meeting=meeting))["Open action items"]
+
+
 def test_own_and_later_items_are_not_listed(meeting):
     later = build.meeting(held_on=day(11, 1), state=Meeting.State.PUBLISHED)
     for source in (meeting, later):
