@@ -7,6 +7,7 @@ from django.db import transaction
 
 from filing.services import record_change
 from members.domain.surveys.aggregates import measured
+from members.domain.surveys.batching import LEAST_CHANGED
 from members.domain.surveys.disclosure import Published, reveals_people
 from members.domain.surveys.snapshots import (
     MONEY,
@@ -117,15 +118,21 @@ def count_unpublished(return_round: ReturnRound) -> int:
     """How many firms filed or corrected figures that the public sums do not hold yet. Two queries."""
     published = {firm: version.amounts for firm, version in _current_versions(return_round).items()}
     filed = _filed_versions(return_round, 0)
-    return sum(not _is_counted(published.get(version.firm), version.amounts) for version in filed)
+    withheld = [place for place in MONEY if _is_withheld(place, published, filed)]
+    return sum(not _is_counted(published.get(version.firm), version.amounts, withheld) for version in filed)
 
 
-def _is_counted(published: tuple[int, ...] | None, filed: tuple[int, ...]) -> bool:
-    """A kind of amount that too few firms reported is withheld from the totals, but those firms are in them."""
+def _is_withheld(place: int, published: dict[int, tuple[int, ...]], filed: list[Version]) -> bool:
+    """Whether a kind of amount has no public total, because too few firms reported one."""
+    has_total = any(amounts[place] for amounts in published.values())
+    return not has_total and sum(bool(version.amounts[place]) for version in filed) < LEAST_CHANGED
+
+
+def _is_counted(published: tuple[int, ...] | None, filed: tuple[int, ...], withheld: list[int]) -> bool:
+    """A firm is in the totals although a ``withheld`` amount of its own is not."""
     if published is None:
         return False
-    differing = [place for place, amount in enumerate(filed) if published[place] != amount]
-    return all(place in MONEY and not published[place] for place in differing)
+    return all(published[place] == amount for place, amount in enumerate(filed) if place not in withheld)
 
 
 def _previous(survey: ReturnRound) -> ReturnRound | None:

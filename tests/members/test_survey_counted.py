@@ -19,9 +19,11 @@ def page(staff_client, staff):
         build_firms.firm_return(is_published=False, exports=exports, local_sales=100)
     survey = build_firms.return_round()
     close_round(return_round=survey, by=staff)
-    return lambda: " ".join(
-        text_at(staff_client, reverse("admin:members_returnround_change", args=[survey.pk])).split()
-    )
+    return lambda: read_page(staff_client, survey)
+
+
+def read_page(client, survey):
+    return " ".join(text_at(client, reverse("admin:members_returnround_change", args=[survey.pk])).split())
 
 
 def test_withheld_exports_leave_nobody_out(page):
@@ -33,3 +35,21 @@ def test_unpublished_correction_is_counted(page, correction):
     FirmReturn.objects.filter(exports=5000).update(**correction)
 
     assert f"{LABEL} 1" in page()
+
+
+def test_first_amount_of_published_kind_is_counted(staff_client, staff):
+    for exports in (0, 1000, 2000, 3000, 4000, 5000):
+        build_firms.firm_return(is_published=False, exports=exports)
+    survey = build_firms.return_round()
+    close_round(return_round=survey, by=staff)
+    FirmReturn.objects.filter(exports=0).update(exports=9000)
+
+    assert f"{LABEL} 1" in read_page(staff_client, survey)
+
+
+def test_amounts_that_can_be_published_are_counted(page):
+    """After a reopening, three more firms report exports. That makes five, whose total is due at closing."""
+    later = FirmReturn.objects.filter(exports=0).values_list("pk", flat=True)[:3]
+    FirmReturn.objects.filter(pk__in=list(later)).update(exports=1000)
+
+    assert f"{LABEL} 5" in page()
