@@ -37,7 +37,8 @@ class Topic:
     whose step has been undone, and that entry is then neither named nor counted.
     ``permissions`` are those that the rows and the pages behind their links need. ``module`` is the key of an optional
     module. ``is_single``: each record gets a line, for its newest entry. ``names_author`` stays False where the author
-    may act as a voter, buyer or learner, whatever role she also has.
+    may act as a voter, buyer or learner, whatever role she also has. ``former_new`` is what earlier releases logged in
+    place of ``new``.
     """
 
     title: str | Promise
@@ -47,9 +48,14 @@ class Topic:
     find: Finder
     permissions: tuple[str, ...]
     old: tuple[str, ...] = ()
+    former_new: str = ""
     module: str = ""
     is_single: bool = False
     names_author: bool = False
+
+    @property
+    def new_states(self) -> list[str]:
+        return [self.new, self.former_new] if self.former_new else [self.new]
 
     def follows(self, old: str) -> bool:
         """A correction is logged as a step from a state to itself."""

@@ -65,7 +65,8 @@ def list_lines(user: User, since: dt.date) -> list[Line]:
     entries = read_entries(topics, user, since)
     found = []
     for topic in topics:
-        own = [entry for entry in entries[topic.model._meta.label_lower, topic.new] if topic.follows(entry.old)]
+        of_model = entries[topic.model._meta.label_lower]
+        own = [entry for entry in of_model if entry.new in topic.new_states and topic.follows(entry.old)]
         records = topic.find({entry.object_key for entry in own}, user) if own else {}
         found.append((topic, [entry for entry in own if entry.object_key in records], records))
     newest = newest_per_record([entry for topic, own, _records in found if topic.is_single for entry in own])
@@ -86,17 +87,18 @@ def has_history(user: User) -> bool:
 def entries_of(topics: list[Topic]) -> QuerySet[StateChange]:
     """Narrows the log to about those of the topics."""
     models = {topic.model._meta.label_lower for topic in topics}
-    return audit_entries().filter(model__in=models, new__in={topic.new for topic in topics}).order_by()
+    states = {state for topic in topics for state in topic.new_states}
+    return audit_entries().filter(model__in=models, new__in=states).order_by()
 
 
-def read_entries(topics: list[Topic], user: User, since: dt.date) -> dict[tuple[str, str], list[Entry]]:
-    """By model and new state, newest first. They are sorted here, because SQLite would scan the log to do it."""
+def read_entries(topics: list[Topic], user: User, since: dt.date) -> dict[str, list[Entry]]:
+    """By model, newest first. They are sorted here, because SQLite would scan the log to do it."""
     start = timezone.make_aware(dt.datetime.combine(since, dt.time.min))
     rows = entries_of(topics).filter(at__gte=start).exclude(by=user)
     columns = ("at", "pk", "model", "object_key", "old", "new", "role", "by__full_name", "by__is_superuser")
     entries = defaultdict(list)
     for entry in sorted((Entry(*row) for row in rows.values_list(*columns)), reverse=True):
-        entries[entry.model, entry.new].append(entry)
+        entries[entry.model].append(entry)
     return entries
 
 

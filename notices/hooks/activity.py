@@ -18,11 +18,20 @@ def find_notices(keys: Collection[str], user: User, *, is_retrospective: bool) -
 
 
 def register_topics() -> None:
-    topic = partial(
-        Topic, model=Notice, new=Notice.State.SENT, old=("",), permissions=("notices.view_notice",), names_author=True
-    )
+    topic = partial(Topic, model=Notice, old=("",), permissions=("notices.view_notice",), names_author=True)
     register(
         50,
-        topic(title=_("Messages to members"), icon="messages", find=partial(find_notices, is_retrospective=False)),
-        topic(title=_("Past gatherings recorded"), icon="members", find=partial(find_notices, is_retrospective=True)),
+        topic(
+            title=_("Messages to members"),
+            icon="messages",
+            new=Notice.State.SENT,
+            find=partial(find_notices, is_retrospective=False),
+        ),
+        topic(
+            title=_("Past gatherings recorded"),
+            icon="members",
+            new="recorded",
+            former_new=Notice.State.SENT,
+            find=partial(find_notices, is_retrospective=True),
+        ),
     )

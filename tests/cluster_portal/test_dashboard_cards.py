@@ -1,15 +1,20 @@
 """How the dashboards get “Coming up” and “Recent activity”, and for whom each is cached."""
 
+import datetime as dt
+
 import pytest
+import time_machine
 from django.core.cache import caches
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
+from django.utils import timezone
 
 from accounts.models import User
 from council.models import Seat
 from filing.services import record_change
 from tests.ideas import build_ideas
 from tests.members import build_firms
+from tests.notices import build_notices
 from tests.reach import build_reach
 from tests.reports.shown import shown
 from tests.support import build
@@ -106,3 +111,18 @@ def test_cards_are_cached_until_a_write(desk):
 
     assert read_again == []
     assert lines_in(desk.get(CARDS)) == [("Ideas submitted", 2)]
+
+
+@pytest.mark.usefixtures("cached")
+def test_ended_gathering_leaves_cached_card(facilitator):
+    notice = build_notices.notice(day=1, ends_at=dt.time(11, 30))
+    almost_over = timezone.make_aware(dt.datetime.combine(notice.held_on, dt.time(11, 20)))
+
+    with time_machine.travel(almost_over.astimezone(dt.UTC), tick=False) as clock:
+        desk = signed_in(facilitator)
+        before = events_in(desk.get(CARDS))
+        clock.shift(dt.timedelta(minutes=20))
+        after = events_in(desk.get(CARDS))
+
+    assert len(before) == 1
+    assert after == []

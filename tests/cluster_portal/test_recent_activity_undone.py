@@ -14,6 +14,7 @@ from dues import services as dues
 from members.services.corrections import undo_admission
 from members.services.review import approve_firm
 from notices.models import Notice
+from notices.services import send_notice
 from tests.actionplans import build_money, build_plans
 from tests.council import build_council
 from tests.handover import build_handover
@@ -197,9 +198,10 @@ def test_step_is_told_while_it_holds(facilitator, colleague, make, old, new, tit
 
 
 def test_past_gathering_is_no_message(facilitator, colleague):
-    past = build_notices.notice(colleague, day=-3, is_retrospective=True)
-    log(past, "sent", by=colleague)
+    of_earlier_release = build_notices.notice(colleague, day=-3, is_retrospective=True)
+    log(of_earlier_release, "sent", by=colleague)
+    send_notice(notice=Notice(title="بازدید", text="بازدید از نمایشگاه", held_on=in_days(-2)), by=colleague)
     cancelled = build_notices.notice(colleague, day=3)
     Notice.objects.filter(pk=cancelled.pk).update(state=Notice.State.CANCELLED, why="Snow")
 
-    assert recent(facilitator) == [("Past gatherings recorded", 1)]
+    assert recent(facilitator) == [("Past gatherings recorded", 2)]
