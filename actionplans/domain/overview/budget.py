@@ -1,7 +1,7 @@
 """What a proposal or a decision asks for in one year: its total and its funders, beside last year's."""
 
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import ROUND_HALF_UP, Decimal
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -82,6 +82,7 @@ class Budget:
 
     ``approves_plans``: the plans are decided on too, not only their money. ``last_year`` is set only if the two years
     can be compared. ``approved_apart``: the rials that other decisions have approved for the same plans.
+    ``other_funders``: the institutions that the same proposal asks for money outside these lines.
     """
 
     year: int
@@ -91,6 +92,7 @@ class Budget:
     institutions: dict[int, Institution]
     last_year: LastYear | None = None
     approved_apart: int = 0
+    other_funders: set[int] = field(default_factory=set)
 
     @property
     def total(self) -> int:
@@ -117,7 +119,9 @@ class Budget:
 
     @property
     def total_text(self) -> str:
-        return str(rial_in_words(self.total)) if self.lines else _("This proposal has no budget.")
+        if self.lines:
+            return str(rial_in_words(self.total))
+        return _("No budget is proposed for these plans.") if self.other_funders else _("This proposal has no budget.")
 
     @property
     def notes(self) -> list[str]:

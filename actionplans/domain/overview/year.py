@@ -67,15 +67,16 @@ class YearOverview:
             return ""
         led = [plan for plan in self.plans if plan.lead_id in own]
         lines = [line for line in self.budget.lines if line.funder_id in own]
+        is_spared = bool(self.budget.lines) and self.budget.other_funders.isdisjoint(own)
         if led and lines:
             text = _("Your institution leads %(plans)s, and is asked for %(amount)s.")
         elif lines:
             text = _("Your institution is asked for %(amount)s.")
-        elif led and self.budget.lines:
+        elif led and is_spared:
             text = _("Your institution leads %(plans)s, and is asked for no money here.")
         elif led:
             text = _("Your institution leads %(plans)s.")
-        elif self.budget.lines:
+        elif is_spared:
             text = _("Your institution is asked for no money here.")
         else:
             text = _("Your institution leads none of these plans.")

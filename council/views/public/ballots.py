@@ -10,6 +10,7 @@ from accounts.views.guards.link_pages import link_view
 from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from council.domain.signing import BALLOT_LINK
+from council.domain.voters import voter_of
 from council.models import Decision, Meeting
 from council.notifications.ballot_messages import shown_subject
 from council.views.desk.forms import VoteForm
@@ -44,7 +45,7 @@ def ballot_answer(request: HttpRequest, link: OpenedLink) -> HttpResponse:
         "ballot": paper.ballot,
         "decision": paper.ballot.decision.open_to_members(),
         "linked": shown_subject(paper.ballot),
-        "own_institutions": {paper.seat.institution_id} - {None},
+        "own_institutions": {seat.institution_id for seat in voter_of(paper).seats} - {None},
         "form": form,
     }
     return render(request, "council/ballot.html", context, status=REFUSED if form.errors else 200)

@@ -86,7 +86,7 @@ def test_new_plan_precedes_one_table(editor, plan, added, staff):
         [table] = elements(page, ".diff")
         assert rows_in(table)[0] == (plan.title_en, "50%", "47.5%")
         assert len(rows_in(table)) == 2
-    assert any(added.title in fold.text_content() and "open" in fold.attrib for fold in elements(board, ".fold"))
+    assert added.title in elements(board, ".proposed-title")[0].text_content()
 
 
 def test_drafted_text_follows_its_plans(editor, added):
@@ -219,7 +219,7 @@ def test_review_messages_and_the_decision_share_one_description(editor, plan, me
     review = edit(editor, plan, activities__0__finish="2024-12-30", budget__0__pledged="1,500,000")
     confirm(editor, review)
     shown = subjects.display(subjects.snapshot(pending()))
-    email = render_to_string("council/email/subject.txt", {"subject": shown})
+    email = render_to_string("council/email/subject.txt", {"linked": subjects.present(subjects.snapshot(pending()))})
 
     decision = adopt(staff)
 
