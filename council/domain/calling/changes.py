@@ -7,7 +7,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from council.domain.calling.proposals import draft_key, draft_of, subject_of
+from council.domain.calling.proposals import as_shown, draft_key, draft_of, subject_of
 from council.models import Invitation, Meeting
 from council.models.cluster import in_language
 from council.registries import subjects
@@ -73,7 +73,8 @@ def changed_lines(former: Former, meeting: Meeting, agenda: list[Any]) -> list[s
     ):
         if was != now:
             lines.append(words % {"former": was or "—"})
-    open_ones = [one for item in agenda for one in getattr(item, "proposals", []) if not one.is_confidential]
+    proposals = [one for item in agenda for one in getattr(item, "proposals", [])]
+    open_ones = [one for one in proposals if not one.is_confidential and as_shown(former.proposals, str(one.pk))]
     return lines + agenda_lines(former, agenda) + [str(line) for one in open_ones for line in link_changes(former, one)]
 
 
