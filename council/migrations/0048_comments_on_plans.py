@@ -60,6 +60,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddField(
             model_name="comment",
+            name="joined_bare_remark",
+            field=models.BooleanField(db_default=False, default=False, editable=False),
+        ),
+        migrations.AddField(
+            model_name="comment",
             name="topic",
             field=models.CharField(blank=True, db_default="", default="", editable=False, max_length=60),
         ),

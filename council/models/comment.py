@@ -26,7 +26,8 @@ class Comment(models.Model):
     """A member's view on an agenda item. It becomes a remark in the minutes only when the secretary adds it.
 
     ``topic`` is the key of a linked item, such as one plan, and is empty for the whole item. Its name is stored as the
-    writer saw it, since a draft can be deleted. ``is_read``: by the secretariat.
+    writer saw it, since a draft can be deleted. ``is_read``: by the secretariat. ``joined_bare_remark``: the minutes
+    already said, without words, that its institution gave a view, which still holds if the comment is withdrawn.
     """
 
     class Way(models.TextChoices):
@@ -47,6 +48,7 @@ class Comment(models.Model):
     entered_by = optional_link(settings.AUTH_USER_MODEL, _("entered by"), related_name="+", editable=False)
     written_at = models.DateTimeField(_("written at"), default=timezone.now, editable=False)
     is_read = models.BooleanField(default=False, db_default=False, editable=False)
+    joined_bare_remark = models.BooleanField(default=False, db_default=False, editable=False)
     remark = optional_link(
         Remark, _("added to the minutes as"), on_delete=models.SET_NULL, related_name="comments", editable=False
     )

@@ -36,12 +36,15 @@ def add_to_minutes(comment: Comment) -> Remark:
     """It follows its institution's earlier remark on a new line. Of a seat without one, it is what its holder said."""
     with_current_topics([comment])
     institution = comment.seat.institution
+    comment.joined_bare_remark = False
     remark: Remark
     if institution is None:
         words = normalise(comment.minutes_text, one_line=True)
         remark = Remark(agenda_item=comment.agenda_item, seat=comment.seat, text=words)
     else:
         earlier = Remark.objects.filter(agenda_item=comment.agenda_item_id, institution=institution).first()
+        if earlier:
+            comment.joined_bare_remark = not earlier.text or earlier.comments.filter(joined_bare_remark=True).exists()
         remark = earlier or Remark(agenda_item=comment.agenda_item, institution=institution)
         remark.text = f"{remark.text}\n{comment.minutes_text}".strip()
     remark.full_clean()
@@ -62,7 +65,7 @@ def remove_from_minutes(comment: Comment) -> bool:
         return False
     remark.text = f"{before}\n{after}".strip()
     comment.remark = None
-    if remark.text:
+    if remark.text or comment.joined_bare_remark:
         remark.save(update_fields=["text"])
     else:
         remark.delete()

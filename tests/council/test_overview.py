@@ -171,6 +171,19 @@ def test_changes_show_old_amounts(scene):
     assert "The invitation said: Approve them." in page.text
 
 
+def test_plans_joining_budget_keep_old_amounts(scene):
+    decision = propose(scene.item, lines=scene.lines)
+    call(scene)
+    plan_services.propose_plans(decision=decision, plans=scene.plans, by=None)
+    Funding.objects.filter(pk=scene.lines[0].pk).update(pledged=5 * BILLION)
+    assert "<del>6</del>" in invitation(scene, scene.sara).text
+
+
+def test_alternate_reads_her_members_share(scene):
+    alternate = build.seat("نادر", alternate_for=scene.zahra, email="nader@example.org")
+    assert above_rows(invitation(propose_all(scene), alternate)) == [f"{HEADLINE} {OWN}"]
+
+
 def test_later_proposal_says_so(scene):
     call(scene)
     propose(scene.item, scene.plans, scene.lines)

@@ -101,6 +101,17 @@ def test_withdrawal_leaves_minutes(desk, scene):
     assert not Comment.objects.exists()
 
 
+def test_bare_remark_outlasts_comments(desk, scene):
+    Remark.objects.create(agenda_item=scene.item, institution=scene.college)
+    added = []
+    for text in ("اول", "دوم"):
+        enter(desk, scene, text)
+        added.append(add_to_minutes(desk, scene))
+    for comment in added:
+        withdraw(desk, comment)
+    assert remarks() == [("college", "")]
+
+
 def test_reworded_remark_is_left(desk, scene):
     enter(desk, scene)
     comment = add_to_minutes(desk, scene)
