@@ -13,6 +13,7 @@ from django.db import DataError, models, transaction
 
 from accounts.hooks import addresses_to_mend
 from accounts.services.contact_codes import code_hash
+from actionplans.domain.linked_items import plan_key
 from actionplans.registries import measures
 from council.models import Institution, Seat
 from editions.hooks.plan_document import PROPOSED_PLANS
@@ -97,6 +98,7 @@ BY_FIRM = SimpleNamespace(firm_id=None, institution_id=LAST, buyer_id=None, buye
 
 # What the code puts into each column that no person types, at its longest.
 COMPUTED = {
+    "council.Comment.topic": lambda: plan_key(LAST),
     "council.MeetingFile.generated_as": lambda: f"{PROPOSED_PLANS.kind}/1499",
     "filing.StoredFile.name": lambda: safe_name("a" * 400 + ".xlsx"),
     "filing.StoredFile.content_type": lambda: longest_of(TYPES.values()),

@@ -43,7 +43,7 @@
   };
   const unmarked = () => rows.filter(row => !row.hidden && !row.querySelector("input:checked")?.value);
   const count = () => {
-    for (const place of form.querySelectorAll("[data-unmarked]")) place.textContent = digits(unmarked().length);
+    for (const place of form.querySelectorAll("[data-unmarked]")) place.textContent = `(${digits(unmarked().length)})`;
     const marked = Number(form.dataset.markedElsewhere) + rows.filter(row => row.querySelector("input:checked")?.value).length;
     tally.textContent = form.dataset.tally.replace("{n}", digits(marked)).replace("{all}", digits(form.dataset.all));
   };

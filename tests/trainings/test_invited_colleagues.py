@@ -60,7 +60,7 @@ def test_the_firm_gets_one_answer_for_known_and_unknown_and_for_who_is_in_the_co
 
     assert answers[0] == answers[1] == answers[2]
     assert "پنهان" not in answers[0]
-    assert "برای سارا کریمی پیام ارسال شد" in answers[0]
+    assert "پیامی برای سارا کریمی در حال ارسال است" in answers[0]
     assert Message.objects.filter(key__startswith="enrolment-invitation/").count() == 3
 
 

@@ -167,10 +167,9 @@ def take_each(session, marks, by, record=record_attendance):
 def take_form(request, session, by):
     """What was changed on the page, and one mark for those on it who have none. None when it is kept."""
     rest = {"present": True, "absent": False}.get(request.POST.get("rest"))
-    shown = sent_marks(request.POST)
-    marks = {key: mark for key, mark in shown.items() if is_changed(request.POST, key, mark)}
+    marks = {key: mark for key, mark in sent_marks(request.POST).items() if is_changed(request.POST, key, mark)}
     if rest is not None:
-        rows = [row for row in rows_of(session) if row.pk in shown]
+        rows = [row for row in rows_of(session) if f"was-{row.pk}" in request.POST]
         marks |= {row.pk: rest for row in rows if marks.get(row.pk, MARKS[row.mark]) is None}
     try:
         record_attendance(session=session, marks=marks, by=by, by_teacher=by is None)
