@@ -33,13 +33,13 @@ def test_one_press_answers_and_the_answer_can_be_changed(visit, link):
     page = visit().page
     page.goto(link)
     assert Invitation.objects.get().answer == ""
-    page.locator("main form button").click()
+    page.locator(".rsvp .btn:not(.btn--line)").click()
     page.wait_for_selector(".notice--good")
     assert Invitation.objects.get().answer == "coming"
 
-    page.locator("input[value=alternate]").check()
+    page.locator(".rsvp summary").click()
     page.locator("[name=alternate]").fill("نادر نوری")
-    page.locator("main form button").click()
+    page.locator(".rsvp form.stack button").click()
     page.wait_for_selector("text=نادر نوری")
 
     row = Invitation.objects.get()
