@@ -98,9 +98,10 @@ def test_a_proposal_survives_a_deferral_a_cancellation_and_a_second_call(visit, 
     assert "ارزیابی زمین" in page.locator("main").inner_text()
     page.locator("main a[href*='/council/decisions/1']").first.click()
     page.wait_for_url("**/council/decisions/*/")
+    page.click(".proposed-more summary")
     for name in (*PLANS, PLEDGE_FA):
         assert name in page.locator("main").inner_text()
-    for name in (*PLANS, PLEDGE_FA, "ارزیابی زمین"):
+    for name in (*PLANS, PLEDGE_FA, "۴۰۰ میلیون", "ارزیابی زمین"):
         assert name not in public.get(minutes).text + public.get(page.url).text
     assert public.get(paper).status_code == 404
     look_over(minutes, user=facilitator)
