@@ -20,6 +20,8 @@ from tests.test_access import read_table
 
 # Behind these links stands no form of their own.
 FORMLESS = {
+    "council:invitation_comment": "is a form's address",
+    "council:invitation_comment_withdraw": "is a button's address",
     "council:invitation_paper": "is a file",
     "members:register_open": "leads to the first empty step",
     "members:register_track": "offers its button to who is signed in",
