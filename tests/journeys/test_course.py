@@ -6,6 +6,7 @@ from filing.models import StateChange
 from persian.jalali import format_day
 from post.models import Message
 from tests.reports.shown import shown
+from tests.support.forms import submit_form
 from tests.support.outbox import code_in, last_message
 from tests.trainings import build_trainings
 from tests.trainings.attending import door, marks, running
@@ -57,7 +58,7 @@ def test_one_button_marks_all_who_are_not_marked(client, facilitator, rest, mark
     record_attendance(session=session, marks={one.pk: not mark}, by=facilitator)
     client.force_login(facilitator)
 
-    client.post(door(course, session), {"rest": rest} | {f"m-{row.pk}": "" for row in (one, two, three)})
+    submit_form(client, f"/en{door(course, session)}", button=f"Mark the rest {rest} (2)")
 
     assert marks(session) == {one.pk: not mark, two.pk: mark, three.pk: mark}
 
