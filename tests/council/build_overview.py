@@ -80,6 +80,13 @@ def propose_all(scene, **fields):
     return scene
 
 
+def take_all_off(scene):
+    for line in scene.lines:
+        plan_services.withdraw_funding(funding=line, by=None)
+    for plan in scene.plans:
+        plan_services.withdraw_proposal(proposal=plan.proposals.get(), by=None)
+
+
 def english_url(name, *args):
     with translation.override("en"):
         return reverse(name, args=args)

@@ -30,6 +30,7 @@ from tests.council.build_overview import (
     propose,
     propose_all,
     rows,
+    take_all_off,
 )
 from tests.support import build
 
@@ -169,6 +170,13 @@ def test_changes_show_old_amounts(scene):
     )
     assert "<del>6</del>" in page.text
     assert "The invitation said: Approve them." in page.text
+    assert "Taken off this proposal" not in page.text
+
+
+def test_proposal_without_its_plans_says_so(scene):
+    take_all_off(propose_all(scene))
+    page = plain(invitation(scene, scene.sara).text)
+    assert "Taken off this proposal since the invitation: 3 action plans for 2025/26: 10 billion rials" in page
 
 
 def test_plans_joining_budget_keep_old_amounts(scene):

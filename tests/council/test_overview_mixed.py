@@ -22,6 +22,7 @@ from tests.council.build_overview import (
     next_year,
     propose,
     propose_all,
+    take_all_off,
 )
 from tests.support import build
 
@@ -83,6 +84,14 @@ def test_link_hides_confidential_version(scene, is_recorded):
     page = invitation(scene, scene.sara)
     assert above_rows(page) == ["2 action plans for 2025/26 9 billion rials 8 in cash and 1 in kind"]
     assert FORMER_WORDING not in page.text
+
+
+def test_link_hides_removed_confidential_plans(scene):
+    take_all_off(propose_all(scene, confidential_until=today()))
+    Decision.objects.filter(pk=scene.decision.pk).update(confidential_until=None)
+    page = invitation(scene, scene.sara)
+    assert "Approve them." in page.text
+    assert "10 billion" not in page.text
 
 
 def test_email_hides_confidential_version(scene):
