@@ -1,5 +1,7 @@
 """The secretariat reads comments, enters those that come by phone or letter, and adds them to the minutes."""
 
+import datetime as dt
+
 import pytest
 from django.test import Client
 
@@ -118,6 +120,34 @@ def test_reworded_remark_is_left(desk, scene):
     Remark.objects.update(text=f"{IN_MINUTES} با این حال موافق است.")
     assert "Edit that remark yourself." in withdraw(desk, comment).text
     assert remarks() == [("college", f"{IN_MINUTES} با این حال موافق است.")]
+
+
+def move_on(client, scene):
+    later = build.meeting(year=scene.year, state="draft", held_on=scene.meeting.held_on + dt.timedelta(days=7))
+    client.post(english_url("admin:council_agendaitem_move", scene.item.pk), {"meeting": later.pk})
+    return later
+
+
+def test_minuted_comment_outlasts_cancellation(desk, scene):
+    enter(desk, scene)
+    comment = add_to_minutes(desk, scene)
+    post(desk, scene.meeting, "move-cancelled", why="گرد و غبار")
+    scene.meeting = move_on(desk, scene)
+    scene.item = scene.meeting.agenda.get()
+    assert TEXT in editor(desk, scene).text
+    assert scene.item.remarks.get().text == IN_MINUTES
+    withdraw(desk, comment)
+    assert remarks() == []
+
+
+def test_minuted_comment_stays_with_held_meeting(desk, scene):
+    enter(desk, scene)
+    add_to_minutes(desk, scene)
+    hold(scene.meeting)
+    AgendaItem.objects.filter(pk=scene.item.pk).update(state="postponed")
+    later = move_on(desk, scene)
+    assert not later.agenda.get().remarks.exists()
+    assert Comment.objects.get().agenda_item == scene.item
 
 
 def test_clerk_cannot_reword_members_own(desk, scene):
