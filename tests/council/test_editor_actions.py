@@ -103,6 +103,14 @@ def test_one_filled_button_leads_through_the_meeting(client, meeting):
     assert pressed == ["present", f"adopt-{decision.pk}", "move-confirmed", "move-published"]
 
 
+def test_cancelled_meeting_has_no_head_count(client, meeting):
+    build.rule()
+    Meeting.objects.update(state="cancelled")
+    card = html.fromstring(client.get(f"/en{board(meeting)}").text).get_element_by_id("quorum").text_content()
+    assert "The quorum is" in card
+    assert "No quorum" not in card
+
+
 def test_a_proposal_of_a_cancelled_meeting_is_withdrawn_and_restored_with_a_reason(client, meeting):
     key = build.decision(meeting.agenda.get()).pk
     Meeting.objects.update(state="cancelled")
