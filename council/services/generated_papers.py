@@ -100,7 +100,7 @@ def read_or_nothing(proposal: Decision) -> dict[str, PaperContent]:
             subjects.hold(proposal)
             return read_contents(proposal)
     except Exception:
-        logger.exception("the papers of proposal %s could not be read, and are removed", proposal.pk)
+        logger.exception("the papers of proposal %s could not be read", proposal.pk)
         return {}
 
 
@@ -141,6 +141,35 @@ def store_snapshot(row: MeetingFile, by: User | None = None) -> None:
 def store_pending() -> None:
     """The scheduled job that tries failed papers again."""
     do_each(JOB, MeetingFile.objects.pending().select_related("meeting"), store_snapshot, is_writing=False)
+
+
+def store_current_versions(by: User | None) -> list[int]:
+    """For a copy of the stored files: give each live or pending paper the PDF that a download would give now.
+
+    Returns the ids of the files that are still outdated, because their PDF failed or their proposal has been emptied.
+    """
+    rows = MeetingFile.objects.live() | MeetingFile.objects.pending()
+    outdated = []
+    for row in rows.select_related("meeting").order_by("pk"):
+        if not (snapshot_if_live(row) and try_storing(row, by)):
+            outdated.append(row.file_id)
+    return outdated
+
+
+@transaction.atomic
+def snapshot_if_live(row: MeetingFile) -> bool:
+    """False if a live paper has nothing to say. It stays, because its plans may be put back."""
+    hold_meeting(row.meeting)
+    current = MeetingFile.objects.live().select_related("made_for").filter(pk=row.pk).first()
+    if current is None:
+        row.snapshot = MeetingFile.objects.filter(pk=row.pk).values_list("snapshot", flat=True).first()
+        return True
+    content = read_or_nothing(current.made_for).get(current.generated_as)
+    if content is None:
+        return False
+    row.snapshot = asdict(content)
+    row.save(update_fields=["snapshot"])
+    return True
 
 
 def require_stored(meeting: Meeting, by: User | None) -> None:

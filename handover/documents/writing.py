@@ -197,6 +197,7 @@ def lines(day, address, rows, files, missing):
             "form keys."
         ),
         _("Also excluded: sealed or withdrawn bids, idea scores while scoring is incomplete, and idea tracking codes."),
+        _("The paper of an open proposal is today’s version. If that could not be made, the paper is left out."),
         _("Private messages, enquiries to firms and job applications are excluded. They are included in backups."),
         _(
             "Survey responses, firms’ documents and reported purchases are included only if the person who creates the "
