@@ -1,6 +1,6 @@
 """Start page tasks: questions about the user's ideas."""
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -8,6 +8,10 @@ from accounts.models import User
 from accounts.registries.start import Ask
 from ideas.models import Idea
 from members.models import Firm
+
+
+def own_ideas(user: User) -> list[QuerySet[Idea]]:
+    return [Idea.objects.filter(user=user, state=Idea.State.ASKED)]
 
 
 def questions_asked(user: User) -> list[Ask]:

@@ -9,11 +9,15 @@ from lxml import html
 
 from accounts.domain import roles
 from accounts.registries import start, waiting
+from accounts.services import vouch_for
 from actionplans.models import ActionPlan
 from council.admin.seat_activity import seat_lists
 from council.models import InstitutionAgent, Invitation, Seat
 from persian.jalali import today, year_of
+from tests.ideas import build_ideas
 from tests.support import build
+from tests.trainings import build_trainings
+from trainings.models import EnrolmentRequest
 
 pytestmark = pytest.mark.usefixtures("db", "english", "cluster")
 DAY = dt.timedelta(days=1)
@@ -60,7 +64,7 @@ def test_progress_update_is_on_the_dashboard(member, seat):
     assert POINTER in account(member)
 
 
-def test_personal_task_is_not_lost(member, ask):
+def test_task_of_unknown_source_is_not_lost(member, ask):
     assert ask.title in account(member)
     assert POINTER in account(member)
 
@@ -73,6 +77,37 @@ def test_other_work_joins_the_list(member, seat, ask, acts_for):
         InstitutionAgent.objects.create(user=seat.user, institution=seat.institution)
 
     assert tasks(member) == [ask.url]
+    assert ask.title not in account(member)
+    assert POINTER in account(member)
+
+
+def test_question_about_her_idea_joins_the_list(member, seat):
+    idea = build_ideas.idea("asked", user=seat.user, question="How much?")
+
+    assert tasks(member) == [reverse("ideas:track", args=[idea.code])]
+    assert "How much?" not in account(member)
+
+
+@pytest.mark.parametrize("known_by", ["user", "email", "mobile", "request"])
+def test_her_courses_join_the_list(member, seat, ask, known_by):
+    user = seat.user
+    user.mobile = "+989120000001"
+    user.save()
+    vouch_for(user)
+    if known_by == "request":
+        EnrolmentRequest.objects.create(course=build_trainings.course(), contact=user.mobile)
+    else:
+        build_trainings.learner(**{known_by: user if known_by == "user" else getattr(user, known_by)})
+
+    assert tasks(member) == [ask.url]
+    assert ask.title not in account(member)
+
+
+def test_second_role_has_one_list(member, seat, ask):
+    seat.user.groups.add(Group.objects.get(name=roles.TREASURER))
+    InstitutionAgent.objects.create(user=seat.user, institution=seat.institution)
+
+    assert ask.url in tasks(member)
     assert ask.title not in account(member)
     assert POINTER in account(member)
 

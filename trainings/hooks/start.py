@@ -3,6 +3,7 @@
 from collections import Counter
 from typing import Any
 
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.timezone import localdate
@@ -44,6 +45,18 @@ def own_parts(user: User) -> list[Part]:
     if not user.is_staff and not own_firms(user):
         parts.append(fitting([*coming, *over]))
     return parts
+
+
+def own_rows(user: User) -> list[QuerySet[Any]]:
+    """What ``own_parts`` starts from. An address need not be verified here, because that checks it again."""
+    emails = user.emailaddress_set.values("email")
+    mobiles = [user.mobile] if user.mobile else []
+    return [
+        Learner.objects.filter(user=user),
+        Learner.objects.filter(email__in=emails),
+        Learner.objects.filter(mobile__in=mobiles),
+        EnrolmentRequest.objects.filter(Q(contact__in=emails) | Q(contact__in=mobiles), enrolment=None),
+    ]
 
 
 def all_of_mine() -> Desk:
