@@ -4,6 +4,7 @@ import datetime as dt
 from collections.abc import Iterable
 
 from django.db.models import Max
+from django.utils import translation
 
 from council.domain.electorate import people_of
 from council.models import Decision, Seat, SeatElection
@@ -53,10 +54,21 @@ def describe_person(person: Person) -> str:
     return " + ".join(one.description for one in person)
 
 
-def distinguishing_facts(holder: Holder) -> tuple[object, str]:
+def listed_names(seat: Seat) -> tuple[str, str]:
+    """``Seat.listed_name`` in Persian and English, for a text that is stored in both."""
+    if not seat.has_namesake:
+        return seat.person, seat.person_en
+    with translation.override("fa"):
+        persian = seat.listed_name
+    with translation.override("en"):
+        return persian, seat.listed_name
+
+
+def distinguishing_facts(holder: Holder) -> tuple[str, str]:
     """The firm or else the institution, and the note. Lists cannot tell apart two people for whom they are equal."""
     firm = search_key(getattr(holder, "firm_name", ""))
-    return firm or holder.institution_id, search_key(holder.note)
+    # By name, because an institution that a form or an import is about to add has no key yet.
+    return firm or search_key(str(holder.institution or "")), search_key(holder.note)
 
 
 def find_lookalike(holder: Holder, first: dt.date, last: dt.date | None, ignored: object = None) -> Holder | None:
@@ -65,6 +77,11 @@ def find_lookalike(holder: Holder, first: dt.date, last: dt.date | None, ignored
     everybody: list[Holder] = [*seats, *(one for one in pending_appointments() if begins_by(one, last))]
     name = search_key(holder.person)
     named = [one for one in everybody if search_key(one.person) == name and one not in (holder, ignored)]
+    return first_lookalike(holder, named)
+
+
+def first_lookalike(holder: Holder, named: list[Holder]) -> Holder | None:
+    """``named`` are the other holders of that name."""
     own = find_person(holder, named)
     facts = distinguishing_facts(holder)
     return next((one for one in named if one not in own and distinguishing_facts(one) == facts), None)

@@ -70,12 +70,14 @@ def named_votes(decision: Decision, quorum: Quorum) -> dict[Elector, str]:
     for elector in quorum.electors:
         own = [votes.pop(seat.pk).choice for seat in elector.seats if seat.pk in votes]
         if own and not elector.is_present:
-            raise ValidationError(_("%(person)s is not present and cannot vote.") % {"person": elector.person})
+            raise ValidationError(_("%(person)s is not present and cannot vote.") % {"person": elector.listed_name})
         if own and elector.has_interest:
             text = _("%(person)s declared an interest in this item and cannot vote on it.")
-            raise ValidationError(text % {"person": elector.person})
+            raise ValidationError(text % {"person": elector.listed_name})
         if len(set(own)) > 1:
-            raise ValidationError(_("%(person)s holds two seats but can vote only once.") % {"person": elector.person})
+            raise ValidationError(
+                _("%(person)s holds two seats but can vote only once.") % {"person": elector.listed_name}
+            )
         if own:
             by_name[elector] = own[0]
     if votes:

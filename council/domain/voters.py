@@ -25,6 +25,7 @@ def describe_elector(seats: Sequence[Seat], *, has_namesake: bool = False) -> di
     optional = {"person_en": first.person_en}
     if has_namesake:
         optional |= {"firm": first.firm_name, "firm_en": first.firm_name_en}
+        optional |= {"note": first.note, "note_en": first.note_en}
     return facts | {name: value for name, value in optional.items() if value}
 
 

@@ -5,6 +5,7 @@ from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext_lazy as _
 
+from council.domain.namesakes import listed_names
 from council.models import Seat
 from council.registries import subjects
 from council.registries.effects import Kind
@@ -31,7 +32,7 @@ def describe_elections(decision):
             name = (row.institution.name, row.institution.name_en)
             facts.append(subjects.choice("institution", _("institution"), row.institution.key, name, in_minutes=True))
         if row.replaces:
-            name = (row.replaces.person, row.replaces.person_en)
+            name = listed_names(row.replaces)
             facts.append(
                 subjects.choice("replaces", _("takes over the seat of"), row.replaces_id, name, in_minutes=True)
             )

@@ -180,6 +180,10 @@ class BallotPaper(models.Model):
         return f"{self.person}: {self.get_choice_display()}"
 
     @property
+    def listed_name(self) -> str:
+        return f"{self.person} ({self.seat.distinction})" if self.seat.has_namesake else str(self.person)
+
+    @property
     def key(self) -> str:
         """The natural key: the proposal and the seat."""
         return f"proposal/{self.ballot.decision_id}/{self.seat.key}"

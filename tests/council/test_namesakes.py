@@ -8,7 +8,8 @@ from django.urls import reverse
 from council import services
 from council.domain.calling.guests import guests_of
 from council.domain.electorate import people_of, quorum_of
-from council.models import BallotPaper, Interest, Seat, SeatElection, Vote
+from council.domain.namesakes import first_lookalike
+from council.models import BallotPaper, Institution, Interest, Seat, SeatElection, Vote
 from persian.jalali import format_day, today, year_of
 from tests.council.build_council import held_meeting, proposal
 from tests.council.editing import board
@@ -266,3 +267,48 @@ def test_import_skips_the_same_person(staff_client, first):
     wizard = Wizard(staff_client, "seats", [HEADS, row(start="1403/01/01")]).choose("same")
 
     assert "already holds a seat" in wizard.text()
+
+
+ALIKE = "Nothing tells this member from"
+
+
+def import_pair(client, heading, values):
+    rows = [[*row(), value] for value in values]
+    return Wizard(client, "seats", [[*HEADS, heading], *rows]).choose("another")
+
+
+def test_import_names_alike_members(staff_client):
+    assert ALIKE in import_pair(staff_client, "وجه تمایز", ["", ""]).text()
+
+
+def test_import_compares_with_stored_seats(staff_client):
+    build.seat(NAME)
+
+    assert ALIKE in Wizard(staff_client, "seats", [HEADS, row(role="observer")]).choose("another").text()
+
+
+def test_new_institutions_tell_rows_apart():
+    first, second = (
+        Seat(person=NAME, namesake=number, institution=Institution(name=name))
+        for number, name in [(1, "Guild"), (2, "Union")]
+    )
+
+    assert first_lookalike(second, [first]) is None
+
+
+def test_import_takes_the_note(staff_client):
+    wizard = import_pair(staff_client, "وجه تمایز", ["", "Dezful"])
+
+    assert ALIKE not in wizard.text()
+    assert f"{NAME} (Dezful)" in wizard.text()
+    assert "The distinguishing note will be public." in wizard.text()
+
+    wizard.write()
+
+    assert list(Seat.objects.order_by("pk").values_list("note", flat=True)) == ["", "Dezful"]
+
+
+def test_another_note_is_no_repeat(staff_client):
+    build.seat(NAME, note="Ahvaz", valid_from=dt.date(2022, 3, 21))
+
+    assert Wizard(staff_client, "seats", [[*HEADS, "وجه تمایز"], [*row(), "Dezful"]]).questions

@@ -2,9 +2,9 @@
 
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import Q
-from django.utils import translation
 
-from council.models import ActionItem, Meeting, Seat
+from council.domain.namesakes import listed_names
+from council.models import ActionItem, Meeting
 from editions.documents.interim.reading import Document
 from editions.domain.document.values import day, texts
 
@@ -21,16 +21,9 @@ def follow_up_facts(meeting: Meeting) -> Document:
     }
 
 
-def name_in(language: str, seat: Seat) -> str:
-    with translation.override(language):
-        return seat.listed_name
-
-
 def action_item_row(item: ActionItem) -> Document:
-    if item.seat and item.seat.has_namesake:
-        owner = texts(*(name_in(language, item.seat) for language in ("fa", "en")))
-    elif item.seat:
-        owner = texts(item.seat.person, item.seat.person_en)
+    if item.seat:
+        owner = texts(*listed_names(item.seat))
     else:
         owner = texts(item.institution.name, item.institution.name_en)
     return {"text": texts(item.text, item.text_en), "owner": owner, "due_on": day(item.due_on)}
