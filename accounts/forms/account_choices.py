@@ -16,7 +16,7 @@ class AccountChoices(ModelChoiceIterator):
     """Adds the email address or mobile number to a name that is listed twice."""
 
     def __iter__(self) -> Iterator[tuple[Any, str]]:
-        choices = list(super().__iter__())
+        choices: list[tuple[Any, str]] = list(super().__iter__())
         counts = Counter(search_key(str(label)) for _value, label in choices)
         for value, label in choices:
             is_shared = value and counts[search_key(str(label))] > 1

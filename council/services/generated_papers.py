@@ -149,11 +149,8 @@ def store_current_versions(by: User | None) -> list[int]:
     Returns the ids of the files that are still outdated, because their PDF failed or their proposal has been emptied.
     """
     rows = MeetingFile.objects.live() | MeetingFile.objects.pending()
-    outdated = []
-    for row in rows.select_related("meeting").order_by("pk"):
-        if not (snapshot_if_live(row) and try_storing(row, by)):
-            outdated.append(row.file_id)
-    return outdated
+    papers = rows.select_related("meeting").order_by("pk")
+    return [row.file_id for row in papers if not (snapshot_if_live(row) and try_storing(row, by))]
 
 
 @transaction.atomic

@@ -3,6 +3,7 @@
 from collections import Counter
 from typing import Any
 
+from allauth.account.models import EmailAddress
 from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
@@ -49,7 +50,7 @@ def own_parts(user: User) -> list[Part]:
 
 def own_rows(user: User) -> list[QuerySet[Any]]:
     """What ``own_parts`` starts from. An address need not be verified here, because that checks it again."""
-    emails = user.emailaddress_set.values("email")
+    emails = EmailAddress.objects.filter(user=user).values("email")
     mobiles = [user.mobile] if user.mobile else []
     return [
         Learner.objects.filter(user=user),
