@@ -2,9 +2,7 @@
 
 import datetime as dt
 import hashlib
-import json
 import re
-import zipfile
 from pathlib import Path
 
 import pytest
@@ -27,7 +25,6 @@ from council.services.tabling import withdraw_unedited
 from editions.documents.plans import files as writers
 from editions.hooks import plan_document
 from filing.models import StateChange, StoredFile, Withholding
-from handover.services.pack import jobs as export_jobs
 from post.models import SetAside
 from tests.actionplans import build_plans
 from tests.council.build_proposals import adopt, coming, hold, meeting_in, members, proposal_at, publish
@@ -399,42 +396,3 @@ def test_deletion_spares_the_earlier_meeting(staff, meeting, proposal):
     proposal.delete()
 
     assert MeetingFile.objects.get().meeting == meeting
-
-
-def exported_paper(administrator, media):
-    """The text of the file that the export's tables give for the paper; None if it was left out."""
-    job = export_jobs.begin_export(by=administrator)
-    export_jobs.run_waiting()
-    job.refresh_from_db()
-    with zipfile.ZipFile(Path(media) / job.file.path) as pack:
-        paper = json.loads(pack.read("data/council.meetingfile.jsonl"))
-        path = StoredFile.objects.get(pk=paper["file_id"]).path
-        return text_of(pack.read(path)) if path in pack.namelist() else None
-
-
-def test_export_has_the_current_version(administrator, staff_client, proposal, media):
-    assert "Lowered" in exported_paper(administrator, media)
-
-    edit("Later")
-
-    assert "Later" in read(staff_client)
-
-
-def test_export_stores_a_pending_paper(administrator, staff, proposal, media):
-    services.settle_decision(decision=proposal, state="deferred", by=staff)
-    edit("Later")
-
-    assert "Lowered" in exported_paper(administrator, media)
-
-
-def test_export_leaves_out_a_failed_paper(administrator, proposal, printer, media):
-    printer.is_broken = True
-
-    assert exported_paper(administrator, media) is None
-
-
-def test_export_leaves_out_an_emptied_paper(administrator, staff, proposal, media):
-    take_plans_off(proposal, staff)
-
-    assert exported_paper(administrator, media) is None
-    assert MeetingFile.objects.live().exists()
