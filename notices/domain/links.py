@@ -6,11 +6,13 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from accounts.domain.links import Claim, PersonalLink, PlainLink, read_legacy
+from accounts.models import User
 from members.domain.recipients import Recipient, Topic, link_holders, recipients_of
 from members.models import Firm
 from notices.domain.audience import eligible_firms
 from notices.models import Notice
 from persian.jalali import today
+from post.models import Message
 
 LIFETIME = dt.timedelta(days=180)  # after the gathering or the last day, if there is one
 
@@ -53,11 +55,24 @@ def read_token(notice: Notice, firm: Firm, person: Any = None) -> str:
     return READ.token(f"{notice.pk}-{firm.pk}", user=user, address=address, expires=expires)
 
 
-def stop_token(firm: Firm) -> str:
-    """Never expires: unsubscribing must not need a sign-in."""
-    return STOP.token(firm.pk)
+def stop_token(firm: Firm, notice: Notice | None = None, user: User | None = None) -> str:
+    """Never expires: unsubscribing must not need a sign-in.
+
+    With a notice, it names the message of this user, or of the firm's contact person, which may stand for more firms.
+    """
+    return STOP.token(f"{firm.pk}-{notice.pk}-{user.pk if user else 0}" if notice else firm.pk)
 
 
-def find_stopping(token: str) -> Firm | None:
+def find_stopping(token: str) -> list[Firm]:
+    """The link's own firm, and the others that its message stood for. Empty for a link that is not valid."""
     key = STOP.key(token)
-    return Firm.objects.surviving(pk=key) if key else None
+    if not key:
+        return []
+    firm, *message = key.split("-")
+    ids = [int(firm)]
+    if message:
+        notice, person = message
+        written = Message.objects.about(Notice(pk=notice)).filter(key__contains=f"/{notice}/{firm}/{person}/")
+        for facts in written.values_list("facts", flat=True):
+            ids += (facts or {}).get("other_firms", [])
+    return list(dict.fromkeys(filter(None, (Firm.objects.surviving(pk=pk) for pk in dict.fromkeys(ids)))))

@@ -54,10 +54,10 @@ def count_towards(rows: list[dict[str, Any]]) -> list[tuple[dict[str, Any], list
     counted = []
     for row in rows:
         firms = [survivors.get(firm, firm) for firm in letters.firms_of(row["key"], row["facts"])]
-        # Whoever unsubscribed before her message left did so for every firm that it stood for.
-        is_unwanted = row["drop_reason"] == Message.DropReason.OBSOLETE and firms[0] in excused
-        is_outdated = row["drop_reason"] == Message.DropReason.SUPERSEDED
-        if not (is_unwanted or is_outdated):
+        # A shared message is dropped for its first firm's sake. Her other firms were still owed it.
+        if row["drop_reason"] == Message.DropReason.OBSOLETE:
+            firms = [firm for firm in firms if firm not in excused]
+        if row["drop_reason"] != Message.DropReason.SUPERSEDED:
             counted.append((row, firms))
     return counted
 

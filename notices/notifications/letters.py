@@ -176,7 +176,7 @@ class Writer:
             if language not in self.words:
                 self.words[language] = self.common_words()
                 self.calendars[language] = calendar_file(self.notice) if self.notice.held_on else None
-            stop_url = absolute("notices:stop", stop_token(firm))
+            stop_url = absolute("notices:stop", stop_token(firm, self.notice, reader.user))
             url = absolute("notices:read", read_token(self.notice, firm, reader))
             made = letter(
                 reader,

@@ -4,13 +4,15 @@ import datetime as dt
 import smtplib
 
 import pytest
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
 from members.models import Firm
 from notices import services
-from notices.models import Notice
+from notices.domain.links import read_token
+from notices.models import Notice, NoticeStop
 from persian.jalali import today
 from post import delivery
 from post.models import Message
@@ -19,6 +21,7 @@ from tests.members import build_firms
 from tests.notices import build_notices
 from tests.support import build
 from tests.support.forms import submit_form
+from tests.support.surfaces import text_at
 
 pytestmark = pytest.mark.usefixtures("db", "english", "cluster")
 
@@ -33,7 +36,7 @@ def firms():
 
 @pytest.fixture
 def shared_firms():
-    person = build.user(email="both@example.org")
+    person = build.user(email="both@example.org", language="en")
     return [build_firms.representative(build_firms.firm(name), person).firm for name in ("Arvand", "Karun")]
 
 
@@ -130,11 +133,60 @@ def test_one_message_stands_for_two_firms(desk, shared_firms, monkeypatch, at_a_
 def test_unsubscribing_is_no_failure_for_either_firm(desk, shared_firms):
     notice = queue_notice()
 
-    services.set_messages(firm=shared_firms[0], is_on=False)
+    Client().post(Message.objects.get().stop_url)
     delivery.deliver_due()
 
     assert counts(desk, notice) == ["No message was sent."]
     assert to_phone(desk, notice) == []
+
+
+@pytest.mark.parametrize("at_a_time", [1, 200])
+def test_her_unsubscribing_stands_for_both_firms(client, shared_firms, monkeypatch, at_a_time):
+    monkeypatch.setattr(services, "AT_A_TIME", at_a_time)
+    queue_notice()
+    delivery.deliver_due()
+    url = Message.objects.get().stop_url
+    assert "Karun will stop" in text_at(client, url)
+
+    client.post(url, {"List-Unsubscribe": "One-Click"})
+    queue_notice()
+
+    assert Message.objects.count() == 1
+    assert "Karun no longer" in text_at(client, url)
+
+    submit_form(client, url, button="Resubscribe")
+
+    assert not NoticeStop.objects.exists()
+
+
+def test_notices_page_unsubscribes_both_firms(client, shared_firms):
+    notice = queue_notice()
+    page = client.get(reverse("notices:read", args=[read_token(notice, shared_firms[0])]))
+
+    client.post(html.fromstring(page.text).xpath("//main//a[contains(@href, '/stop/')]/@href")[0])
+
+    assert NoticeStop.objects.count() == 2
+
+
+def test_colleague_unsubscribes_one_firm(desk, shared_firms):
+    build_firms.representative(shared_firms[0], build.user(email="one@example.org", language="en"))
+    notice = queue_notice()
+
+    Client().post(Message.objects.get(to="one@example.org").stop_url)
+    delivery.deliver_due()
+
+    assert NoticeStop.objects.get().firm == shared_firms[0]
+    assert to_phone(desk, notice) == ["Karun"]
+
+
+def test_suspension_leaves_her_other_firm_to_phone(desk, shared_firms):
+    notice = queue_notice()
+
+    Firm.objects.filter(pk=shared_firms[0].pk).update(state=Firm.State.SUSPENDED)
+    delivery.deliver_due()
+
+    assert counts(desk, notice) == ["Failed for 1 firm"]
+    assert to_phone(desk, notice) == ["Karun"]
 
 
 def test_invitation_that_never_left_has_failed(desk, firms, time_machine):

@@ -45,7 +45,8 @@ def read(request: HttpRequest, link: OpenedLink) -> HttpResponse:
             messages.success(request, _("Thank you. Your reply has been recorded."))
             return redirect("notices:read", link.token)
     context = {"notice": notice, "firm": firm, "reply": reply, "form": None if closed else form, "token": link.token}
-    context |= {"room": "members", "stop_token": stop_token(firm), "seen": version_of(reply), "closed": closed}
+    context |= {"room": "members", "seen": version_of(reply), "closed": closed}
+    context["stop_token"] = stop_token(firm, notice, link.user)
     return render(request, "notices/read.html", context, status=REFUSED if request.method == "POST" else 200)
 
 
@@ -103,14 +104,15 @@ def notice_calendar(request: HttpRequest, link: OpenedLink) -> HttpResponse:
 @never_cache
 @read_or_write
 def stop(request: HttpRequest, token: str) -> HttpResponse:
-    """Unsubscribe a firm from notices, or subscribe it again."""
-    firm = find_stopping(token)
-    if firm and request.method == "POST":
-        services.set_messages(firm=firm, is_on="start" in request.POST)
+    """Unsubscribe the firms that a message stood for, or subscribe them again."""
+    firms = find_stopping(token)
+    if firms and request.method == "POST":
+        for firm in firms:
+            services.set_messages(firm=firm, is_on="start" in request.POST)
         return redirect(request.path)
-    is_stopped = bool(firm) and NoticeStop.objects.filter(firm=firm).exists()
-    context = {"firm": firm, "is_stopped": is_stopped, "room": "members"}
-    return render(request, "notices/stop.html", context, status=200 if firm else 404)
+    stopped = set(NoticeStop.objects.filter(firm__in=firms).values_list("firm", flat=True))
+    context = {"firms": firms, "subscribed": [firm for firm in firms if firm.pk not in stopped], "room": "members"}
+    return render(request, "notices/stop.html", context, status=200 if firms else 404)
 
 
 def firm_panel(firm: Firm, user: User) -> dict[str, Any] | None:
