@@ -3,6 +3,7 @@
 import datetime as dt
 
 import pytest
+from django.utils.translation import gettext
 from icalendar import Calendar
 
 from persian.jalali import format_day
@@ -62,7 +63,7 @@ def test_another_day_is_shown_at_the_desk_and_told_once(client, course):
     assert format_day(day(9)) in line
     assert line in desk.text
     assert told.context["untold"] == []
-    assert [str(text) for text in again.context["messages"]] == ["آخرین اطلاعات قبلاً برای همه ارسال شده است."]
+    assert [str(text) for text in again.context["messages"]] == [gettext("No new message was queued.")]
     letters = changed()
     assert [letter.to for letter in letters] == [row.learner.address for row in people]
     assert latecomer.learner.address not in {letter.to for letter in letters}

@@ -135,7 +135,7 @@ def tell(request, course):
     if outcome.queued or outcome.unreachable:
         outcome.report(request)
     else:
-        messages.info(request, _("Everyone already has the current details."))
+        messages.info(request, _("No new message was queued."))
 
 
 @transaction.atomic
