@@ -35,7 +35,8 @@ def audit_log(administrator):
     return lambda kind: words_at(client, reverse("admin:filing_statechange_changelist") + f"?kind={kind}")
 
 
-def test_audit_log_calls_no_notice_sent(desk, audit_log, no_messages):
+def test_audit_log_calls_no_notice_sent(desk, audit_log):
+    build_firms.representative()
     preview = submit_form(desk, reverse("notices:new"), {"audience": "all", "title": "News", "text": "Text"})
 
     preview.form("title").submit({"send": "1"}).accepted()

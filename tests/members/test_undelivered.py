@@ -120,6 +120,7 @@ def test_failed_invitation_offers_another_address(client, firm, staff, fail):
 
     own, office = pages_of(firm, client, staff)
     assert f"{FAILED}. Use another email or mobile number" in own
+    assert "Pending" not in own
     assert FAILED in office
 
 
