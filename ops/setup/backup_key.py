@@ -47,7 +47,9 @@ def show_or_make_key(talk: Talk, stored: Settings, known: Settings) -> Settings:
     if key := resolve_key(known) or resolve_key(stored):
         talk.say(_("The backup key is below. Write it on paper, and keep that away from this computer and the drive."))
         show(talk, key)
-        return {}
+        # A variable may be set for this command alone, and the next backup would then be plain.
+        is_only_variable = talk.given.get(QUESTION) and not stored.get(KEY)
+        return take_given_key(talk, known) if is_only_variable and not static_release() else {}
     if talk.given.get(QUESTION):
         return take_given_key(talk, known)
     if not talk.is_asking:

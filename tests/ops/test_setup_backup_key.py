@@ -165,6 +165,27 @@ def test_declined_key_can_be_made_later(session, drive):
     assert stored(session, "BACKUP_UNENCRYPTED") is None
 
 
+@pytest.mark.parametrize(("is_hosted", "expected"), [(False, OTHER_KEY), (True, None)])
+def test_variables_key_is_shown_and_stored(session, monkeypatch, is_hosted, expected):
+    monkeypatch.setenv(RELEASE, "release" if is_hosted else "")
+    write_settings(session)
+    bootstrap.given["BACKUP_KEY"] = OTHER_KEY
+
+    session(is_asking=False, existing="key", backup_key=OTHER_KEY)
+
+    assert OTHER_KEY in output(session)
+    assert stored(session) == expected
+
+
+def test_variable_replaces_no_shown_key(session):
+    write_settings(session, BACKUP_KEY=KEY)
+    bootstrap.given["BACKUP_KEY"] = OTHER_KEY
+
+    session(is_asking=False, existing="key", backup_key=OTHER_KEY)
+
+    assert stored(session) == KEY
+
+
 def test_script_is_never_given_a_new_key(session):
     write_settings(session)
 
