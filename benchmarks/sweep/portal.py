@@ -40,6 +40,13 @@ class Portal:
         return json.loads(answer)
 
 
+def interpreter_of(checkout: Path) -> str:
+    """An earlier release may need its own libraries."""
+    installed = checkout / ".venv" / "bin" / "python"
+    is_other = checkout != BENCHMARKS.parent
+    return str(installed) if is_other and installed.exists() else sys.executable
+
+
 @contextmanager
 def opened(checkout: Path, folder: Path, *, is_demo: bool) -> Iterator[Portal]:
     """This sweep's code on that checkout's portal, which need not have a sweep."""
@@ -50,7 +57,7 @@ def opened(checkout: Path, folder: Path, *, is_demo: bool) -> Iterator[Portal]:
         environment["PYTHONPATH"] = os.pathsep.join([first_path, str(checkout)])
         environment["PORTAL_FOLDER"] = str(folder)
         environment["DEMO"] = str(int(is_demo))
-        command = [sys.executable, "-m", "benchmarks.sweep.worker"]
+        command = [interpreter_of(checkout), "-m", "benchmarks.sweep.worker"]
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
         with subprocess.Popen(command, cwd=folder, env=environment, text=True, **pipes) as process:
             yield Portal(process)
