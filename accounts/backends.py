@@ -10,6 +10,7 @@ from django.db.models import Model, Q, QuerySet
 from accounts.domain import roles
 from accounts.models import User
 from accounts.registries.role_terms import memberships_in_force
+from core.db.subqueries import compiled_daily
 
 
 class IdentifierBackend(ModelBackend):
@@ -30,8 +31,7 @@ class IdentifierBackend(ModelBackend):
         """A role that has lapsed gives no permissions. One query; ``get_all_permissions`` caches the result."""
         if not user_obj.is_active or user_obj.is_anonymous or user_obj.is_superuser or obj is not None:
             return super().get_group_permissions(user_obj, obj)
-        groups = memberships_in_force().filter(user=user_obj.pk).values("group")
-        return names_of(Permission.objects.filter(group__in=groups))
+        return names_of(role_permissions(user_obj.pk))
 
     def get_all_permissions(self, user_obj: Any, obj: Model | None = None) -> set[str]:
         permissions = super().get_all_permissions(user_obj, obj)
@@ -40,6 +40,12 @@ class IdentifierBackend(ModelBackend):
         if not hasattr(user_obj, "denied_permissions"):  # cached on the instance, like Django's own set
             user_obj.denied_permissions = denied_to_superuser(user_obj)
         return permissions.difference(user_obj.denied_permissions)
+
+
+@compiled_daily
+def role_permissions(user_id: int) -> QuerySet[Permission]:
+    groups = memberships_in_force().filter(user=user_id).values("group")
+    return Permission.objects.filter(group__in=groups)
 
 
 def denied_to_superuser(user: User) -> set[str]:

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
+from cluster_portal.menu_urls import menu_url
 from cluster_portal.site_content import SiteContent
 from core import governance, modules, static_copy
 from core.governance import pgettext_lazy
@@ -96,4 +97,4 @@ def label_of(entry: Entry) -> str:
 def url_of(entry: Entry, current_year: int | None) -> str:
     if entry is PROGRESS and current_year:
         return reverse("reports:year_detail", args=[current_year])
-    return reverse(entry.url_name)
+    return menu_url(entry.url_name)

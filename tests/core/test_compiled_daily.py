@@ -4,17 +4,24 @@ import datetime as dt
 
 import pytest
 import time_machine
+from django.db.models import Exists, F, OuterRef, Q, Value
 from django.urls import get_resolver
 
 from actionplans.models import IndicatorReading, ProgressEntry
 from cluster_portal.dashboard.start_facts import compiled_facts
 from core.db import subqueries
-from core.db.subqueries import compile_query, compiled_daily
-from council.models import Section
+from core.db.subqueries import annotations_compiled_daily, compile_annotations, compile_query, compiled_daily
+from council.models import Cluster, Section
 from persian.jalali import today
 
 DAY = dt.date(2030, 6, 1)
-ARGUMENTS = {"overdue_in": [(1, DAY)], "unanswered_returns": [(ProgressEntry,), (IndicatorReading,)]}
+ARGUMENTS = {
+    "obstacle_columns": [(DAY,)],
+    "overdue_in": [(1, DAY)],
+    "reading_columns": [(DAY,)],
+    "role_permissions": [(1,)],
+    "unanswered_returns": [(ProgressEntry,), (IndicatorReading,)],
+}
 
 
 def at(hour, day=DAY):
@@ -29,10 +36,10 @@ def statements(hour):
         return [compile_query(rows) for rows in built] + facts
 
 
-def test_no_hour_and_no_row():
-    """Without the ``db`` fixture, any query fails."""
+def test_no_hour_and_no_row(db, django_assert_num_queries):
+    with django_assert_num_queries(0):
+        assert statements(6) == statements(12)
     assert len(subqueries.COMPILED) > 10
-    assert statements(6) == statements(12)
 
 
 @pytest.fixture
@@ -67,3 +74,48 @@ def test_each_day_and_argument_has_its_own(numbered):
         assert numbered(1).get().name == "Dyes"
     with at(6, DAY + dt.timedelta(days=1)):
         assert numbered(0).get().name == "Dyes"
+
+
+@pytest.fixture
+def is_followed(db, builds):
+    @annotations_compiled_daily
+    def is_followed(step):
+        builds.append(step)
+        later = Section.objects.filter(order=OuterRef("order") + step * today().day)
+        return Section.objects.annotate(is_followed=Exists(later))
+
+    return lambda step: list(Section.objects.order_by("order").values_list(is_followed(step)["is_followed"], flat=True))
+
+
+def test_annotations_read_the_rows_of_each_query(is_followed, builds):
+    Section.objects.create(order=1, name="Looms")
+    with at(6):
+        assert is_followed(1) == [False]
+        Section.objects.create(order=2, name="Dyes")
+        assert is_followed(1) == [True, False]
+    assert builds == [1]
+
+
+def test_annotations_follow_the_day_and_the_argument(is_followed):
+    Section.objects.create(order=1, name="Looms")
+    Section.objects.create(order=2, name="Dyes")
+    with at(6):
+        assert is_followed(1) == [True, False]
+        assert is_followed(-1) == [False, True]
+    with at(6, DAY + dt.timedelta(days=1)):
+        assert is_followed(1) == [False, False]
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("text", ["Looms", "100% wool", "%s", "the weavers' hall", "رنگرزی؟ ?"])
+def test_a_value_survives_being_compiled_twice(text):
+    Section.objects.create(order=1, name=text)
+    rows = Section.objects.annotate(said=Value(text), is_named=Q(name=text), day=Value(DAY))
+    for _time in range(2):
+        rows = Section.objects.annotate(**compile_annotations(rows))
+        assert rows.filter(order=1).values_list("said", "is_named", "day").get() == (text, True, DAY)
+
+
+def test_an_annotation_that_needs_a_join_is_refused():
+    with pytest.raises(ValueError, match="join"):
+        compile_annotations(Cluster.objects.annotate(host=F("host_institution__name")))

@@ -13,6 +13,7 @@ from accounts.models import User
 from accounts.views.guards import door
 from accounts.views.guards.closed_forms import closed_form
 from accounts.views.guards.throttle import STRANGERS, Throttle
+from core import cluster_settings
 from core.admin.pages import REFUSED, read_or_write
 from core.cache.caching import public_page
 from council.domain.office_texts import as_html, given_text
@@ -29,7 +30,7 @@ throttle = Throttle("office", {"begin": STRANGERS["begin"]})
 def site_page(request: HttpRequest, name: str) -> HttpResponse:
     """Two queries, including the base template's."""
     written = SitePage.objects.filter(name=name).first()
-    text = (written and written.shown_text) or given_text(name, request.LANGUAGE_CODE, Cluster.objects.first())
+    text = (written and written.shown_text) or given_text(name, request.LANGUAGE_CODE, cluster_settings.cluster())
     fees = fee_panels.of("", request.user) if name == SitePage.Key.JOINING else []
     context = {"title": SitePage.Key(name).label, "text": as_html(text), "written": written, "fees": fees}
     return render(request, "council/office/page.html", context)

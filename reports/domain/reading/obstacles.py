@@ -5,12 +5,13 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Any
 
-from django.db.models import JSONField, OuterRef, Subquery
+from django.db.models import JSONField, OuterRef, QuerySet, Subquery
 from django.db.models.functions import JSONObject
 
 from actionplans.domain.progress.delay_causes import Cause, points_short, rank_causes
 from actionplans.domain.progress.figures import PlanProgress
 from actionplans.models import Activity, ProgressEntry
+from core.db.subqueries import annotations_compiled_daily
 from filing.withholding import Withheld
 
 Report = dict[str, Any]
@@ -46,7 +47,15 @@ def list_causes(progress: PlanProgress, newest: dict[Any, Report]) -> Iterator[C
 
 
 def newest_obstacles(plans: list[int], day: dt.date) -> dict[int, Report]:
-    """By activity, its newest counting report that names an obstacle or a corrective action. An index ends there."""
+    """By activity, its newest counting report that names an obstacle or a corrective action."""
+    activities = Activity.objects.filter(plan__in=plans).order_by()
+    rows = activities.values_list(obstacle_columns(day)["report"], flat=True)
+    return {row["activity"]: row | {"as_of": dt.date.fromisoformat(row["as_of"])} for row in rows if row}
+
+
+@annotations_compiled_daily
+def obstacle_columns(day: dt.date) -> QuerySet[Any]:
+    """An activity's ``report``. An index ends there."""
     telling = (
         ProgressEntry.objects.counting()
         .not_replaced()
@@ -55,6 +64,4 @@ def newest_obstacles(plans: list[int], day: dt.date) -> dict[int, Report]:
         .order_by("-as_of", "-pk")
         .values(row=JSONObject(**{name: name for name in FIELDS}))
     )
-    activities = Activity.objects.filter(plan__in=plans).order_by()
-    rows = activities.values_list(Subquery(telling[:1], output_field=JSONField()), flat=True)
-    return {row["activity"]: row | {"as_of": dt.date.fromisoformat(row["as_of"])} for row in rows if row}
+    return Activity.objects.annotate(report=Subquery(telling[:1], output_field=JSONField()))

@@ -14,6 +14,7 @@ from django.utils import timezone
 from actionplans.domain.indicators.indicator_results import Result, reading_fields, with_readings
 from actionplans.domain.progress.figures import PlanProgress, YearProgress
 from actionplans.models import ActionPlan, Indicator, IndicatorReading
+from core.db.subqueries import annotations_compiled_daily
 
 
 class Amendment(NamedTuple):
@@ -40,13 +41,19 @@ def read_plan_results(progress: Iterable[PlanProgress], day: dt.date) -> list[Ye
     """The same for any plans on any day. One query."""
     plans = {row.plan.pk: row for row in progress}
     rows: QuerySet[Any] = Indicator.objects.filter(plan__in=list(plans)).order_by("plan__number", "number")
-    readings = IndicatorReading.objects.filter(indicator=OuterRef("pk"), as_of__lte=day)
-    rows = with_readings(rows, day, "verified_at").annotate(has_readings=Exists(readings))
+    rows = rows.annotate(**reading_columns(day))
     targets: defaultdict[Indicator, dict[int, Decimal]] = defaultdict(dict)
     for row in rows.annotate(version=F("baseline_rows__baseline__version"), approved=F("baseline_rows__target")):
         targets[row][row.version] = row.approved
     results = (result(row, plans[row.plan_id], versions) for row, versions in targets.items())
     return [row for row in results if row]
+
+
+@annotations_compiled_daily
+def reading_columns(day: dt.date) -> QuerySet[Any]:
+    readings = IndicatorReading.objects.filter(indicator=OuterRef("pk"), as_of__lte=day)
+    rows: QuerySet[Any] = with_readings(Indicator.objects.all(), day, "verified_at")
+    return rows.annotate(has_readings=Exists(readings))
 
 
 def result(indicator: Any, plan: PlanProgress, targets: dict[int, Decimal]) -> YearResult | None:
