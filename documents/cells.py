@@ -20,7 +20,12 @@ def figure(text: str) -> Cell:
     return ["n", text]
 
 
-def quiet(text: str) -> Cell:
+def persian(text: str) -> Cell:
+    """A typed text, which is right to left if it has a Persian letter, even after a Latin word."""
+    return ["p", text] if text else ""
+
+
+def quiet(text: Cell) -> Cell:
     return ["m", text] if text else ""
 
 

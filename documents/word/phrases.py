@@ -34,7 +34,9 @@ LATIN_PHRASE = f"(?:{MAILBOX}|{NUMBER_PREFIX}|{SIGN_PREFIX})?[{LATIN}]{LATIN_RES
 DATE = r"(?<!\d)\d++(?:/\d++)+"
 LEFT_TO_RIGHT = re.compile(f"({LATIN_PHRASE}|{DATE})")
 PERSIAN_REST = continuation(f"{PERSIAN_LETTERS}{PERSIAN_DIGITS}\u064b-\u065f؟", LATIN)
-RIGHT_TO_LEFT = re.compile(f"([{PERSIAN_LETTERS}]{PERSIAN_REST})")
+# Only quotation marks say where a Persian title with Latin words ends in an English sentence.
+PERSIAN_QUOTATION = f"(?<=“)[^“”{LATIN}{PERSIAN_LETTERS}]*+[{PERSIAN_LETTERS}][^“”]*+(?=”)"
+RIGHT_TO_LEFT = re.compile(f"({PERSIAN_QUOTATION}|[{PERSIAN_LETTERS}]{PERSIAN_REST})")
 LATIN_LETTER = re.compile(f"[{LATIN}]")
 PERSIAN_SIGNS = re.compile("([\u0600-\u06ff]++)")
 

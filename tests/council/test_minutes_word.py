@@ -1,12 +1,15 @@
 """The minutes as a Word file: the words and figures of the page for the same readers, set from right to left."""
 
+import datetime as dt
+
 import pytest
 from docx.oxml.ns import qn
 
 from council import services
-from council.models import Meeting, Minutes
+from council.models import Meeting, Minutes, Remark, Seat
 from persian.digits import to_latin
 from tests.council.build_minutes import SECRET_EN, rich_meeting
+from tests.council.build_proposals import publish
 from tests.council.test_minutes_pdf import shown_numbers
 from tests.support import build
 from tests.support.word_text import Word
@@ -101,6 +104,26 @@ def test_a_sample_says_so_on_every_page_and_the_same_minutes_are_not_sent_again(
     assert word.text().split("\n")[0].endswith(" Sample")
     assert "This meeting is fictional sample data." in word.text()
     assert client.get(f"/en{PATH}", headers={"If-None-Match": response.headers["ETag"]}).status_code == 304
+
+
+def test_persian_that_begins_with_a_latin_word_keeps_its_order_in_english(client):
+    subjects = ["عنوان", "ارائه", "متن", "نظر", "مصوبه", "پیگیری", "اصلاحیه"]
+    title, presenter, text, remark, decision, task, correction = (f"ICT {subject}" for subject in subjects)
+    meeting = rich_meeting(state=Meeting.State.HELD)
+    item = build.agenda_item(meeting, title=title, presenter=presenter, text=text)
+    Remark.objects.create(agenda_item=item, institution=build.institution("other"), text=remark)
+    proposal = build.decision(item, text=decision, by_consensus=True, taken_at=dt.time(11))
+    services.adopt_decision(decision=proposal, by=None)
+    build.action_item(meeting, text=task, seat=Seat.objects.earliest("pk"), agenda_item=item)
+    publish(meeting)
+    services.add_correction(meeting=meeting, text=correction, by=build.user())
+
+    word = Word(client.get(f"/en{PATH}").content)
+
+    in_right_to_left = "w:r[w:t='ICT'][parent::w:dir[@w:val='rtl'] or ../w:pPr/w:bidi]"
+    latin_words = [run for run in word.each("w:r") if run.text.strip() == "ICT"]
+    assert len(latin_words) >= len(subjects)
+    assert [run.getnext().text for run in latin_words if not run.xpath(f"self::{in_right_to_left}")] == []
 
 
 def test_no_text_can_break_the_file(client):

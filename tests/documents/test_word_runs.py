@@ -105,6 +105,16 @@ def test_english_sentence_splits_off_persian():
     ]
 
 
+def test_quoted_persian_title_keeps_its_latin_words():
+    (embedding,) = paragraph(f"Plan “{MIXED}” is late.", "en").xpath("w:dir[@w:val='rtl']")
+
+    assert runs(embedding) == [("دوره ", True), ("Microsoft Excel", False), (" پیشرفته", True)]
+
+
+def test_quoted_english_title_stays_left_to_right():
+    assert not paragraph("Plan “A fair in اهواز today” is late.", "en").xpath("w:dir")
+
+
 def test_embedded_paragraph_is_no_spacer():
     file = word_file()
     file.write([file.document.add_table(1, 1)._tbl])
@@ -134,7 +144,7 @@ def test_random_text_is_unchanged(language):
     assert word.latin_in_rtl_runs() == []
 
 
-@pytest.mark.parametrize("unit", ["1", "1.", "1-", "1+a.", "1a،", "a (", " ", "a ب", '"', "(", "+", "1/", "ب ["])
+@pytest.mark.parametrize("unit", ["1", "1.", "1-", "1+a.", "1a،", "a (", " ", "a ب", '"', "(", "+", "1/", "ب [", "“ب"])
 @pytest.mark.parametrize("pattern", [LEFT_TO_RIGHT, RIGHT_TO_LEFT], ids=["Latin", "Persian"])
 def test_long_text_is_split_quickly(unit, pattern):
     started = time.process_time()
