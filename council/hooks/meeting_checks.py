@@ -1,19 +1,21 @@
-"""Council records that an earlier release may have damaged, and that only staff can put right."""
+"""Council records that an earlier release or a late entry may have damaged, and that only staff can put right."""
 
 from collections.abc import Iterator
+from typing import Any
 
 from django.core.paginator import Paginator
-from django.db.models import Exists, F, OuterRef
+from django.db.models import Exists, F, OuterRef, Subquery
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext_lazy
 
 from core.governance import gettext as _
 from council.domain.minutes.contradictions import find_in_final
-from council.models import AgendaItem, Decision, Meeting, Minutes
+from council.models import AgendaItem, Attendance, Correction, Decision, Meeting, Minutes, Seat
 from council.services.moving import left_behind
 from filing.data_checks import DataCheck, Finding
-from persian.jalali import today
+from persian.direction import isolate
+from persian.jalali import format_day, today
 
 MINUTES_AT_ONCE = 20
 
@@ -70,7 +72,31 @@ def contradicted_decisions() -> Iterator[Finding]:
             )
 
 
+def former_members_counted() -> Iterator[Finding]:
+    """An appointment that is entered late can end a seat before a meeting whose final minutes count its holder."""
+    ended = Seat.history.filter(id=OuterRef("seat"), valid_to=OuterRef("seat__valid_to")).order_by("history_date")
+    corrected = Correction.objects.filter(meeting=OuterRef("meeting"), at__gte=OuterRef("end_entered_at"))
+    rows = Attendance.objects.annotate(end_entered_at=Subquery(ended.values("history_date")[:1])).filter(
+        ~Exists(corrected),
+        status=Attendance.Status.PRESENT,
+        seat__valid_to__lt=F("meeting__held_on"),
+        meeting__minutes__confirmed_at__lt=F("end_entered_at"),
+    )
+    problem = _("The final minutes of %(meeting)s count %(person)s, whose seat had ended on %(day)s.")
+    for row in rows.select_related("meeting__year", "seat").order_by("pk"):
+        seat: Any = row.seat
+        words = {"meeting": row.meeting, "person": isolate(seat.shown_person), "day": format_day(seat.valid_to)}
+        url = reverse("admin:council_meeting_correct", args=[row.meeting_id])
+        yield Finding(str(row.pk), problem % words, url, _("Add a correction"))
+
+
 CHECKS = [
+    DataCheck(
+        "council.former_members_counted",
+        gettext_lazy("Minutes that count a former member"),
+        "council.add_correction",
+        former_members_counted,
+    ),
     DataCheck(
         "council.contradicted_decisions",
         gettext_lazy("Minutes that contradict a decision"),

@@ -11,7 +11,7 @@ from council.services.meeting_dates import correct_meeting_date
 from filing.data_checks import open_findings
 from tests.council import voting_by_mail
 from tests.council.build_council import appoint_as_released, proposal
-from tests.council.build_proposals import publish
+from tests.council.build_proposals import hold, meeting_in, publish
 from tests.support import build
 from tests.support.close_vote import MINUTES, finalise, find_seat, hold_meeting, mark, meeting_url, seat_url
 from tests.support.forms import submit_form
@@ -20,6 +20,7 @@ from tests.support.public_pages import open_public
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 DAY = dt.timedelta(days=1)
 HELD = build.APPROVAL_DAY
+FORMER_MEMBERS = "council.former_members_counted"
 
 
 @pytest.fixture
@@ -146,6 +147,39 @@ def test_upgrade_step_frees_a_stored_appointment(staff_client, meeting):
 
     assert finalise(staff_client).status == 200
     assert meeting.minutes.document["quorum"]["present"] == 5
+
+
+def attend_later_meeting():
+    return hold(meeting_in(weeks=4), present=5)
+
+
+def test_late_appointment_lists_later_minutes_until_corrected(meeting, staff):
+    later = attend_later_meeting()
+    publish(later)
+
+    appoint(meeting)
+
+    [finding] = open_findings(FORMER_MEMBERS)
+    assert finding.problem.endswith("count Sara Ahmadi, whose seat had ended on 15 May 2024.")
+    services.add_correction(meeting=later, text="Sara Ahmadi was no longer a member.", by=staff)
+    assert open_findings(FORMER_MEMBERS) == []
+
+
+def test_minutes_finalised_after_the_appointment_are_not_listed(meeting):
+    later = attend_later_meeting()
+    appoint(meeting)
+
+    publish(hold(later, present=5))
+
+    assert open_findings(FORMER_MEMBERS) == []
+
+
+def test_minutes_within_the_term_are_not_listed(meeting):
+    publish(meeting)
+
+    appoint(attend_later_meeting())
+
+    assert open_findings(FORMER_MEMBERS) == []
 
 
 def test_appointment_by_correspondence_starts_at_once():
