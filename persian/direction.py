@@ -33,6 +33,11 @@ def isolate(text: object) -> str:
     return f"\u2068{text}{END}" if other_script.search(str(text)) else str(text)
 
 
+def join_path(*parts: object) -> str:
+    """Join titles with “›”. Unisolated, a title that ends in a Latin word would draw the next one's number to it."""
+    return " › ".join(map(isolate, parts))
+
+
 def reference(number: object, language: str | None = None) -> str:
     """Format a reference number such as «۱۴۰۳/۰۲-۰۴» with localised digits.
 

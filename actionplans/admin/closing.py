@@ -24,6 +24,7 @@ from core.admin.pages import for_who_may
 from core.forms.errors import refusal_told
 from core.governance import gettext as _
 from council.models import ProgramYear
+from persian.direction import isolate, join_path
 from persian.jalali import format_day, today
 from persian.numbers import rial
 from post.outcome import if_sent
@@ -35,7 +36,10 @@ ENDS = Activity.AfterYear.ENDS
 
 @dataclass(frozen=True)
 class Kind:
-    """One kind of open item: what closing does to them, and a link to resolve each."""
+    """One kind of open item: what closing does to them, and a link to resolve each.
+
+    ``is_expanded``: closing the year does something to them, so the reader must see them without a click.
+    """
 
     title: str
     fate: str
@@ -96,7 +100,7 @@ def kind_of_taken(rows: Iterable[Activity]) -> Kind:
         [
             (
                 _("%(activity)s, in %(year)s")
-                % {"activity": f"{row.continues.plan} › {row.continues}", "year": row.plan.year},
+                % {"activity": join_path(row.continues.plan, row.continues), "year": row.plan.year},
                 reverse("admin:actionplans_actionplan_change", args=[row.plan_id]),
             )
             for row in rows
@@ -113,7 +117,7 @@ def without_final_report(year: ProgramYear, request: HttpRequest) -> Kind:
             day = row.figures.verified_up_to
             text = _("%(plan)s: last verified for %(day)s") if day else _("%(plan)s: nothing verified")
             url = reverse("admin:actionplans_actionplan_progress", args=[row.plan.pk])
-            rows.append((text % {"plan": row.plan, "day": day and format_day(day)}, url))
+            rows.append((text % {"plan": isolate(row.plan), "day": day and format_day(day)}, url))
     return Kind(
         _("Plans without a verified final report"),
         _(
@@ -175,8 +179,9 @@ def proposals_and_reports(found: OpenInYear) -> list[Kind]:
                 "These prevent the year from being closed, because no decisions can be recorded in a closed year. "
                 "Record the council’s decisions, or withdraw the proposals."
             ),
-            [(row.text[:120], board_url(row.agenda_item.meeting_id)) for row in found.proposed],
+            [(isolate(row.text[:120]), board_url(row.agenda_item.meeting_id)) for row in found.proposed],
             refuses=True,
+            is_expanded=True,
         ),
         Kind(
             _("Reports awaiting verification"),
@@ -190,7 +195,7 @@ def proposals_and_reports(found: OpenInYear) -> list[Kind]:
         Kind(
             _("Returned reports"),
             _("They stay on the “Record progress” page, where you can still record a corrected report."),
-            [(f"{row.plan} › {row}", progress_url(row)) for row in found.returned],
+            [(join_path(row.plan, row), progress_url(row)) for row in found.returned],
         ),
         Kind(
             _("Unanswered reports from lead institutions"),
@@ -202,9 +207,10 @@ def proposals_and_reports(found: OpenInYear) -> list[Kind]:
                 _("Closing the year dismisses these reports. To use them, accept them first."),
             ),
             [
-                (f"{row.institution}: {row.subject.plan} › {row.subject}", progress_url(row.subject, show="sent"))
+                (join_path(row.institution, row.subject.plan, row.subject), progress_url(row.subject, show="sent"))
                 for row in found.sent
             ],
+            is_expanded=True,
         ),
     ]
 
@@ -230,6 +236,7 @@ def money_meetings_and_visits(found: OpenInYear, visits: str) -> list[Kind]:
             _("Budget lines not approved by a decision"),
             _("They lapse when the year closes. If they are still needed, enter them again for a later plan."),
             [(funding_label(row), f"{money}{row.pk}/change/") for row in found.pledged],
+            is_expanded=True,
         ),
         Kind(
             _("Meetings without published minutes"),
@@ -243,12 +250,13 @@ def money_meetings_and_visits(found: OpenInYear, visits: str) -> list[Kind]:
                 "afterwards."
             ),
             [(_("due on %(day)s") % {"day": format_day(day)}, visits) for day in found.visits],
+            is_expanded=True,
         ),
     ]
 
 
 def report_words(subject: Activity | Indicator, day: dt.date) -> str:
-    return _("%(subject)s, report of %(day)s") % {"subject": f"{subject.plan} › {subject}", "day": format_day(day)}
+    return _("%(subject)s, report of %(day)s") % {"subject": join_path(subject.plan, subject), "day": format_day(day)}
 
 
 def board_url(meeting: int) -> str:

@@ -16,6 +16,7 @@ from core.refusals import BlockedError
 from council.models import Decision, ProgramYear
 from council.registries import subjects
 from persian.digits import localised
+from persian.direction import isolate
 from persian.figure_fields import FigureField, PercentField
 from persian.numbers import rial
 from persian.pairs import in_language
@@ -99,8 +100,8 @@ def plan_label(plan):
 def funding_label(funding):
     """«۳. همکاری با دانشگاه‌ها: اداره کل فنی و حرفه‌ای، ۱٬۵۰۰٬۰۰۰ ریال، نقدی»."""
     return _("%(plan)s: %(institution)s, %(amount)s, %(kind)s") % {
-        "plan": funding.plan,
-        "institution": funding.institution,
+        "plan": isolate(funding.plan),
+        "institution": isolate(funding.institution),
         "amount": rial(funding.pledged),
         "kind": funding.get_kind_display(),
     }

@@ -11,11 +11,12 @@ from django.utils.translation import gettext_lazy
 from actionplans.models import ActionPlan
 from council.models import ProgramYear
 from persian.digits import localised
+from persian.direction import isolate
 
 
 def label_with_year(plan: ActionPlan) -> str:
     """A plan that continues has the same number and title in every year."""
-    return f"{plan} ({localised(plan.year.year)})"
+    return f"{isolate(plan)} ({localised(plan.year.year)})"
 
 
 class PlanField(forms.ModelChoiceField):

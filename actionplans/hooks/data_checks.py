@@ -18,6 +18,7 @@ from council.models import Decision, ProgramYear
 from filing.data_checks import DataCheck, Finding, register
 from filing.models import StateChange, ValueCorrection
 from persian.digits import localised
+from persian.direction import join_path
 from persian.numbers import number, rial
 
 EDIT = "actionplans.change_actionplan"
@@ -25,7 +26,8 @@ EDIT = "actionplans.change_actionplan"
 
 def plan_finding(key: object, plan: Any, problem: str, url: str = "", action: str = "") -> Finding:
     url = url or reverse("admin:actionplans_actionplan_change", args=[plan.pk])
-    return Finding(str(key), f"{localised(plan.year.year)} › {plan}: {problem}", url, action or _("Open the plan"))
+    place = join_path(localised(plan.year.year), plan)
+    return Finding(str(key), f"{place}: {problem}", url, action or _("Open the plan"))
 
 
 def copied_twice() -> Iterator[Finding]:

@@ -11,6 +11,7 @@ from actionplans.domain.progress import figures
 from actionplans.domain.progress.weight_totals import days_off_balance
 from actionplans.domain.shares import FULL, fitted, of_whole, scaled, sum_of
 from core.db.validation import validate
+from persian.direction import join_path
 from persian.jalali import format_day
 from persian.numbers import number
 
@@ -34,7 +35,7 @@ def activity_problems(plan):
         try:
             row.clean()
         except ValidationError as refusal:
-            problems += [f"{plan} › {row}: {text}" for text in dict.fromkeys(refusal.messages)]
+            problems += [f"{join_path(plan, row)}: {text}" for text in dict.fromkeys(refusal.messages)]
     total = sum_of(fitted([typed_weight(row) for row in rows]))
     return [*problems, wrong_total(plan, total)] if rows and total != FULL else problems
 

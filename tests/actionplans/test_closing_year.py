@@ -7,6 +7,7 @@ import pytest
 import time_machine
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from lxml import html
 
 from actionplans import services
 from actionplans.domain import leftovers
@@ -115,10 +116,34 @@ def test_what_the_next_year_has_taken_along_is_not_asked_about(client, facilitat
     assert context["unfinished"]
     assert untouched not in [row for row, _ends in context["unfinished"]]
     assert [kind.rows[0][0] for kind in context["kinds"] if "later year" in kind.title] == [
-        f"{plan} › {untouched}, in 1404"
+        f"\u2068{plan}\u2069 › \u2068{untouched}\u2069, in 1404"
     ]
     [said] = refusal_messages(services.close_year, year=plan.year, by=facilitator, ending=[untouched])
     assert said.endswith("has already been continued in a later year.")
+
+
+def test_latin_end_of_a_title_does_not_reverse_the_path(client, facilitator, plan):
+    ActionPlan.objects.filter(pk=plan.pk).update(title="آموزش ICT")
+    client.force_login(facilitator)
+
+    page = client.get(CLOSE.removeprefix("/en")).text
+
+    assert "ICT ›" not in page
+    assert "\u2068۱. آموزش ICT\u2069 › ۳. " in page
+
+
+def test_only_what_closing_affects_is_unfolded(client, facilitator, plan):
+    build.funding(plan, approved=1_000_000)
+    build.funding(plan)
+    client.force_login(facilitator)
+
+    page = html.fromstring(client.get(CLOSE).text)
+
+    assert page.xpath("//*[@id='content']//details[@open]/summary/span[1]/text()") == [
+        "Plans without a verified final report",
+        "Budget lines not approved by a decision",
+        "Supervision visits due",
+    ]
 
 
 def test_visits_that_are_due_lapse_when_the_year_is_closed(client, supervisor, facilitator, plan):

@@ -277,7 +277,7 @@ def test_closing_names_missing_final_reports(desk, activity, report):
     build.entry(activity, 30, JUNE, verified=30)
     report(JULY)
     first = desk.get(url("year_close", 1403)).context["kinds"][0]
-    assert first.rows[0][0] == f"{activity.plan}: last verified for 20 June 2024"
+    assert first.rows[0][0] == f"\u2068{activity.plan}\u2069: last verified for 20 June 2024"
 
     build.entry(activity, 90, activity.finish, verified=90)
     assert first.title not in desk.get(url("year_close", 1403)).text

@@ -146,4 +146,4 @@ def test_a_refused_copy_names_the_plan_and_the_field(admin, old, year):
     build.indicator(old, title_en="Jobs")
     Indicator.objects.update(unit="")
 
-    assert f"{old} › 1. Jobs › unit: This field cannot be blank." in copy(admin).text
+    assert f"\u2068{old}\u2069 › 1. Jobs › unit: This field cannot be blank." in copy(admin).text

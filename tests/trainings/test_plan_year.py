@@ -33,7 +33,7 @@ def is_warned(user, course, **facts):
 def test_form_names_the_year_of_each_plan(facilitator, plan):
     page = open_page(facilitator, "admin:trainings_course_add")
 
-    assert page.tree.xpath("//select[@name='plan']/option[@value!='']/text()") == [f"{plan} (1403)"]
+    assert page.tree.xpath("//select[@name='plan']/option[@value!='']/text()") == [f"\u2068{plan}\u2069 (1403)"]
 
 
 def test_course_warns_while_it_ends_outside_the_year_of_its_plan(facilitator, plan):

@@ -21,7 +21,7 @@ from actionplans.models import Funding, PlanProposal
 from actionplans.models.funding import SAME_LINE
 from council.models import Decision
 from filing.audit import dry_run
-from persian.direction import reference
+from persian.direction import join_path, reference
 from persian.numbers import rial
 
 RAISED_FROM = "raised_from"  # in a payload's budget row: the line's amount that it adds to
@@ -136,7 +136,7 @@ def previewing_amounts(fundings: list[Funding]) -> Iterator[None]:
     yield
     after = line_amounts(fundings)
     for key, funding in {line_key(row): row for row in fundings}.items():
-        name = f"{funding.plan} › {line_name(funding)}"
+        name = join_path(funding.plan, line_name(funding))
         dry_run.report(dry_run.Change(_("Budget"), name, rial(before[key]), rial(after[key])))
 
 

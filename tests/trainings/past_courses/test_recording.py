@@ -84,7 +84,7 @@ def test_plans_of_closed_years_are_offered(facilitator):
 
     options = add_form(facilitator).page.tree.xpath("//select[@name='plan']/option[@value!='']/text()")
 
-    assert options == [f"{plan} (1403)"]
+    assert options == [f"\u2068{plan}\u2069 (1403)"]
 
 
 def test_firm_only_reads_a_past_course(facilitator, spanned):
