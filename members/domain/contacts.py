@@ -1,4 +1,8 @@
-"""A firm's stored contact, without the addresses of people who have left the firm."""
+"""A firm's stored contact, without the addresses of people who have left the firm.
+
+A paused address gets no messages or invitations, and buyers and call lists do not see it. A landline is never paused.
+The pause ends when the person is restored, a current representative has the address, or it is deleted and typed again.
+"""
 
 import datetime as dt
 from collections import defaultdict

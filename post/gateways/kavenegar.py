@@ -29,7 +29,7 @@ REFUSALS: dict[int, say.Meaning] = {
     424: (NeedsStaff, say.TEMPLATE),
     426: (NeedsStaff, say.ACCOUNT),  # templates need the «advanced service»
     427: (NeedsStaff, say.SENDER),
-    429: (AccountClosed, say.PLACE),
+    429: (AccountClosed, say.PLACE),  # known from other clients only
     431: (NeedsStaff, say.TEMPLATE),
     432: (NeedsStaff, say.TEMPLATE),
     451: (Busy, say.TOO_MANY),

@@ -1,4 +1,4 @@
-"""The cluster's logo and colour reach pages, emails and new documents. Issued documents keep their bytes."""
+"""The cluster's logo and colour reach pages, emails and new documents. Issued documents keep their own."""
 
 import re
 from itertools import product
