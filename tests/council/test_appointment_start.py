@@ -174,6 +174,16 @@ def test_minutes_finalised_after_the_appointment_are_not_listed(meeting):
     assert open_findings(FORMER_MEMBERS) == []
 
 
+def test_minutes_that_mark_the_member_absent_are_not_listed(meeting):
+    later = attend_later_meeting()
+    later.attendances.filter(seat=find_seat("Sara")).update(status="absent")
+    publish(later)
+
+    appoint(meeting)
+
+    assert open_findings(FORMER_MEMBERS) == []
+
+
 def test_minutes_within_the_term_are_not_listed(meeting):
     publish(meeting)
 
