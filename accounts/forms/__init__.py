@@ -206,26 +206,3 @@ class PasswordByAdministratorForm(AdminPasswordChangeForm):
         end_sessions(user)
         notify(user, _("An administrator changed your password."))
         return user
-
-
-class PseudonymiseForm(forms.Form):
-    """The name is typed, because nothing brings the data back."""
-
-    name = NormalisedCharField(
-        label=_("Type the person’s full name to continue"),
-        max_length=120,
-        error_messages={"required": _("Type the person’s full name to continue")},
-    )
-
-    def __init__(self, *args, person, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.person = person
-
-    def clean_name(self):
-        """Spaces and ZWNJ, ي and ی do not count: the letters do."""
-        typed, wanted = (
-            search_key(text).replace(" ", "") for text in (self.cleaned_data["name"], self.person.full_name)
-        )
-        if typed != wanted:
-            raise ValidationError(_("This does not match the person’s name."))
-        return self.cleaned_data["name"]

@@ -1,6 +1,6 @@
 """Forgetting who had an idea: the idea stays, the person goes."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from functools import partial
 
 from django.conf import settings
@@ -9,7 +9,8 @@ from django.db.models import Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from accounts.registries.personal_data import addresses_of, blank_letters
+from accounts.registries.other_names import is_among
+from accounts.registries.personal_data import addresses_of, blank_letters, names_of
 from filing.services import record_change
 from ideas.models import Idea, IdeaDraft, removed_contact
 from ideas.services.drafts import delete_attachments, delete_drafts
@@ -48,7 +49,20 @@ def erase_person(user):
     addresses = addresses_of(user)
     delete_drafts(IdeaDraft.objects.filter(Q(user=user) | Q(contact__in=addresses), sent_at=None))
     for idea in Idea.objects.filter(Q(user=user) | Q(contact__in=addresses)).order_by("pk"):
-        erase_submitter(idea=idea, by=None)
+        is_own = idea.user_id == user.pk or is_among(submitter_name(idea), names_of(user))
+        if is_own:
+            erase_submitter(idea=idea, by=None)
+
+
+def submitter_name(idea: Idea) -> str:
+    """A firm's idea bears the firm's name, which says nothing about the person who sent it."""
+    return "" if idea.firm_id else idea.name
+
+
+def names_at(addresses: Collection[str]) -> Iterator[str]:
+    """Those on an account's own ideas are left out, because its erasure takes them under any name."""
+    ideas = Idea.objects.filter(contact__in=addresses).exclude(user__email__in=addresses)
+    return map(submitter_name, ideas.exclude(user__mobile__in=addresses))
 
 
 def addresses_of_ideas(user):
@@ -59,7 +73,8 @@ def addresses_of_ideas(user):
 def producer_records(producer: Producer) -> Iterator[PersonalRecord]:
     own = Q(firm__in=producer.records) | Q(user__in=producer.accounts)
     for idea in Idea.objects.filter(own | Q(contact__in=producer.addresses)).order_by("pk"):
-        is_linked = idea.firm in producer.records or idea.user in producer.accounts or idea.contact in producer.verified
+        is_own = idea.firm in producer.records or idea.user in producer.accounts
+        is_linked = is_own or producer.is_verified(submitter_name(idea), idea.contact)
         yield PersonalRecord(idea, f"{idea.title} · {idea.name}", is_linked, partial(_erase_author, idea, producer))
     for draft in IdeaDraft.objects.filter(own):
         erase = partial(delete_drafts, IdeaDraft.objects.filter(pk=draft.pk))

@@ -3,7 +3,7 @@
 from django.db.models import Q
 from django.utils.translation import gettext_noop
 
-from accounts.registries import address_changes, mistakes, personal_data, waiting
+from accounts.registries import address_changes, mistakes, other_names, personal_data, waiting
 from accounts.registries.start import on_start
 from actionplans.registries import beginnings
 from council.registries import effects, redating, subjects
@@ -23,6 +23,7 @@ from market.hooks.planning import beginning_of_plans
 from market.models import BuyerApplication, CaseEvidence, ProcurementCase
 from market.services import finding_sync
 from market.services.buyer_applications import erase_person as erase_buyer_applications
+from market.services.buyer_applications import names_at as buyer_names_at
 from market.services.case_figures import publish_nightly
 from market.services.findings import settle_decided_plans
 from market.services.needs import close_needs, write_letters
@@ -74,6 +75,7 @@ def register_requests() -> None:
 def register_privacy() -> None:
     personal_data.register("needs", erasing.erase_person)
     personal_data.register("buyer applications", erase_buyer_applications)
+    other_names.register(buyer_names_at)
     personal_records.register(lambda producer: personal_records.by_contact(producer, BuyerApplication.objects.all()))
     address_changes.register("needs", erasing.follow_address)
     access.register("needs", files.need_files)

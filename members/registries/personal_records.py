@@ -23,7 +23,7 @@ from persian.direction import contact
 class Producer:
     """``names`` (match keys) and ``addresses``: all that the records ever had.
 
-    ``accounts``: the producer's own, which are erased too, with everything under their ``verified`` addresses.
+    ``accounts``: the producer's own, which are erased too. ``verified``: the addresses of those.
     ``by``: who erases.
     """
 
@@ -36,6 +36,10 @@ class Producer:
 
     def is_named(self, name: str) -> bool:
         return match_key(name) in self.names
+
+    def is_verified(self, name: str, *addresses: str | None) -> bool:
+        """Whether a record is surely theirs. Under another name, it may be that of a relative who shares the phone."""
+        return not self.verified.isdisjoint(addresses) and (not name or self.is_named(name))
 
 
 @dataclass(frozen=True)
@@ -114,7 +118,7 @@ def by_contact(
     for row in rows.filter(contact__in=producer.addresses).order_by("pk"):
         name = getattr(row, "full_name", "") or getattr(row, "name", "")
         erase = partial(delete, rows.filter(pk=row.pk))
-        yield PersonalRecord(row, describe(name, row.contact), row.contact in producer.verified, erase)
+        yield PersonalRecord(row, describe(name, row.contact), producer.is_verified(name, row.contact), erase)
 
 
 def describe(name: object, *addresses: str | None) -> str:

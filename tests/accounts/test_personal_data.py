@@ -137,14 +137,6 @@ def test_nobody_removes_themselves_and_nobody_twice(leaver, administrator):
     )
 
 
-def test_the_page_says_that_records_at_the_address_go_too(client, leaver, administrator):
-    client.force_login(administrator)
-
-    page = client.get("/en" + reverse("admin:accounts_user_pseudonymise", args=[leaver.pk]))
-
-    assert "are treated as theirs, even under another name" in page.text
-
-
 def test_the_page_wants_the_name_typed(client, leaver, administrator):
     client.force_login(administrator)
     page = reverse("admin:accounts_user_pseudonymise", args=[leaver.pk])

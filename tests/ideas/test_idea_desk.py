@@ -318,7 +318,7 @@ def test_a_removed_user_leaves_no_name_on_ideas(administrator, firm_a):
     build_firms.representative(firm, firm_a)
     of_firm = build_ideas.idea(firm=firm, user=firm_a, contact=firm_a.email)
     other = build_ideas.idea(name="دیگری")
-    pseudonymise_user(user=get_user_model().objects.get(pk=firm_a.pk), by=administrator)
+    pseudonymise_user(user=get_user_model().objects.get(pk=firm_a.pk), by=administrator, aliases=["نام من"])
 
     rows = {row.pk: row for row in Idea.objects.all()}
     for idea in (by_account, by_address, of_firm):

@@ -119,7 +119,7 @@ def test_only_those_who_may_appoint_see_and_decide_applications(client, supervis
 
 
 def test_erasing_a_person_deletes_their_application(staff, application):
-    pseudonymise_user(user=build.user(email=MINA), by=staff)
+    pseudonymise_user(user=build.user(application.name, email=MINA), by=staff)
 
     assert not BuyerApplication.objects.exists()
 

@@ -277,7 +277,7 @@ def test_what_nobody_proved_goes_after_two_days(vacancy):
 
 def test_a_person_who_is_removed_takes_their_applications_along(vacancy, administrator):
     writer = build.user(email=WRITER)
-    build_jobs.application(vacancy)
+    build_jobs.application(vacancy, full_name=writer.full_name)
 
     pseudonymise_user(user=writer, by=administrator)
 

@@ -147,7 +147,7 @@ def test_a_person_is_removed_and_their_places_pass_on():
     thought = CourseFeedback.objects.create(
         enrolment=done, kind="after", content=5, teaching=5, organisation=5, usefulness=5, overall=4, comment="من سارا"
     )
-    EnrolmentRequest.objects.create(course=course, full_name="سارا", contact="sara@example.org")
+    EnrolmentRequest.objects.create(course=course, full_name="سارا کریمی", contact="sara@example.org")
 
     erase_learner(learner=person, by=build.user())
 

@@ -26,7 +26,7 @@ from persian.digits import localised
 from persian.jalali import format_moment
 from trainings.admin.address import address_title, learner_address
 from trainings.models import Enrolment, Learner
-from trainings.services.learners import erase_learner
+from trainings.services.learners import erase_learner, other_names_of
 
 MAY_ERASE = "accounts.pseudonymise_user"
 
@@ -100,7 +100,8 @@ def learner_erase(request, pk):
         contact=learner.address,
         title=_("Remove a learner's data"),
         consequences=[effect % {"shown": localised(courses)}],
-        erase=lambda: erase_learner(learner=learner, by=request.user),
+        other_names=other_names_of(learner),
+        erase=lambda aliases: erase_learner(learner=learner, by=request.user, aliases=aliases),
         done=_("The person’s data was removed. Their course records are kept under an anonymous number."),
     )
 

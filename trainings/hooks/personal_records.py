@@ -19,7 +19,7 @@ def producer_records(producer: Producer) -> Iterator[PersonalRecord]:
     for learner in sorted(sent | set(Learner.objects.filter(matches)), key=lambda row: row.pk):
         if learner.is_removed:
             continue
-        is_verified = bool({learner.email, learner.mobile} & producer.verified)
+        is_verified = producer.is_verified(learner.full_name, learner.email, learner.mobile)
         is_own = learner.user in producer.accounts if learner.user_id else is_verified
         is_linked = is_own or (learner in sent and producer.is_named(learner.full_name))
         erase = partial(erase_learner, learner=learner, by=producer.by)

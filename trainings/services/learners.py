@@ -10,7 +10,8 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from accounts.models import canonical, canonical_address
-from accounts.registries.personal_data import addresses_of, blank_letters, forget_letters, forget_log
+from accounts.registries.other_names import differing, is_among, under_names
+from accounts.registries.personal_data import addresses_of, blank_letters, forget_letters, forget_log, names_of
 from accounts.services import confirmed_addresses
 from filing.services import record_change
 from members.models import ExportJob
@@ -19,6 +20,7 @@ from persian.digits import localised
 from post.models import Message, reference_to
 from trainings.importing.exported import PEOPLE
 from trainings.models import (
+    Application,
     Certificate,
     CertificateJob,
     Course,
@@ -125,15 +127,18 @@ def choose_jobs(*, learner, wants):
 
 
 @transaction.atomic
-def erase_learner(*, learner, by):
+def erase_learner(*, learner, by, aliases=()):
     """Replace a person's data by a number, for good: attendance and results stay, as counts.
 
     Places in courses that have not begun are given back, so that those who wait get them. Certificates lose what was
     printed on them; their codes then say that the data were removed. Bundles of PDFs that hold one of them go, and can
     be made again without it, as do lists of their courses that somebody took along.
+    ``aliases``: other names under which requests and applications from their addresses are theirs.
     """
     addresses_of = [address for address in (learner.email, learner.mobile) if address]
-    EnrolmentRequest.objects.filter(Q(contact__in=addresses_of) | Q(enrolment__learner=learner)).delete()
+    names = [learner.full_name, *aliases]
+    EnrolmentRequest.objects.filter(enrolment__learner=learner).delete()
+    erase_requests(addresses_of, names)
     lock_places([learner])
     give_places_back(learner, by)
     CourseFeedback.objects.filter(enrolment__learner=learner).update(comment="")
@@ -148,13 +153,39 @@ def erase_learner(*, learner, by):
     learner.email = removed_address(learner.pk)
     learner.user, learner.wants_letters, learner.wants_jobs = None, False, False
     learner.save(update_fields=["full_name", "sort_text", "email", "mobile", "user", "wants_letters", "wants_jobs"])
-    erase_applications(set(addresses_of))
+    erase_applications(addresses_of, names)
     courses = learner.enrolments.values_list("course_id", flat=True)
     take_back(ExportJob.objects.filter(kind=PEOPLE, query__in=[str(course) for course in courses]))
     forget_letters(addresses_of, learner.email)
     blank_letters(letters_about(learner))
     forget_log(learner, learner.full_name)
     record_change(learner, by=by, old="person", new="number")
+
+
+def erase_requests(addresses, names):
+    under_names(EnrolmentRequest.objects.filter(contact__in=addresses), "full_name", names).delete()
+
+
+def applicants_at(addresses):
+    """The names on the open requests for a place and the job applications from these addresses."""
+    for rows in (EnrolmentRequest.objects.filter(enrolment=None), Application.objects.all()):
+        yield from rows.filter(contact__in=addresses).values_list("full_name", flat=True)
+
+
+def other_names_of(learner):
+    """Those that the learner's erasure must ask about."""
+    addresses = [address for address in (learner.email, learner.mobile) if address]
+    return differing(learner.full_name, applicants_at(addresses))
+
+
+def names_at(addresses):
+    """The same as ``applicants_at``, and the learners without an account."""
+    yield from applicants_at(addresses)
+    yield from Learner.objects.filter(at_addresses(addresses)).values_list("full_name", flat=True)
+
+
+def at_addresses(addresses):
+    return Q(Q(email__in=addresses) | Q(mobile__in=addresses), user=None)
 
 
 def lock_places(learners):
@@ -184,21 +215,20 @@ def letters_about(learner):
 
 
 def own_learners(user):
-    """The learners that are erased with this account."""
-    addresses = addresses_of(user)
-    untied = Q(email__in=addresses) | Q(mobile__in=addresses)
-    return list(Learner.objects.filter(Q(user=user) | Q(untied, user=None)))
+    """The learners that may be erased with this account, under any name."""
+    return list(Learner.objects.filter(Q(user=user) | at_addresses(addresses_of(user))))
 
 
 def erase_person(user):
     """What ``accounts.registries.personal_data`` calls for a user who is removed: also rows that only bear their
     addresses.
     """
-    learners = own_learners(user)
-    EnrolmentRequest.objects.filter(contact__in=addresses_of(user)).delete()
+    names = names_of(user)
+    learners = [row for row in own_learners(user) if row.user_id or is_among(row.full_name, names)]
+    erase_requests(addresses_of(user), names)
     lock_places(learners)
     for learner in learners:
-        erase_learner(learner=learner, by=None)
+        erase_learner(learner=learner, by=None, aliases=names)
 
 
 def addresses_as_learner(user):

@@ -1,0 +1,119 @@
+"""Reza and Mina share the office's address. Erasing him takes her records only if staff say that she is he."""
+
+import pytest
+from django.urls import reverse
+
+from market.models import BuyerApplication
+from members.registries import personal_records
+from members.services.erasure import erase_producer
+from tests.accounts.test_shared_address import course_invitation, enquiry, idea, job_application, learner
+from tests.members import build_firms
+from tests.support import build
+from tests.support.forms import submit_form
+from tests.support.succession import EMAIL, Office, open_page
+from tests.trainings import build_trainings
+
+pytestmark = pytest.mark.usefixtures("english", "cluster")
+
+
+def buyer_application(office, name):
+    return BuyerApplication.objects.create(name=name, contact=EMAIL), "contact"
+
+
+RECORDS = [enquiry, idea, learner, course_invitation, job_application, buyer_application]
+
+
+@pytest.fixture
+def office():
+    return Office()
+
+
+def has_address(row, field):
+    return type(row).objects.filter(pk=row.pk, **{field: EMAIL}).exists()
+
+
+def questions(office, url):
+    return set(open_page(office.admin, url).tree.xpath("//input[@type='radio']/@name"))
+
+
+def erase(office, url, answer=None):
+    answers = dict.fromkeys(questions(office, url), answer) if answer else {}
+    return submit_form(office.admin, url, {"name": "Reza"} | answers)
+
+
+def account_page(office):
+    return reverse("admin:accounts_user_pseudonymise", args=[office.reza.pk])
+
+
+@pytest.mark.parametrize("make", RECORDS)
+def test_his_own_records_go_without_a_question(office, make):
+    record = make(office, "Mr Reza")
+
+    assert not questions(office, account_page(office))
+    erase(office, account_page(office))
+
+    assert not has_address(*record)
+
+
+@pytest.mark.parametrize(("answer", "is_kept"), [("other", True), ("same", False)])
+@pytest.mark.parametrize("make", RECORDS)
+def test_the_answer_decides_about_another_name(office, make, answer, is_kept):
+    record = make(office, "Mina")
+
+    erase(office, account_page(office), answer)
+
+    office.reza.refresh_from_db()
+    assert office.reza.is_pseudonym
+    assert has_address(*record) == is_kept
+
+
+def test_nothing_is_erased_without_an_answer(office):
+    record = learner(office, "Mina")
+
+    page = erase(office, account_page(office))
+
+    assert "Choose whether this is the same person." in page.text
+    assert "but the name “Mina”" in page.text
+    office.reza.refresh_from_db()
+    assert not office.reza.is_pseudonym
+    assert has_address(*record)
+
+
+def test_each_name_has_its_own_answer(office):
+    hers = job_application(office, "Mina")
+    url = account_page(office)
+    [about_her] = questions(office, url)
+    his = enquiry(office, "R. Karimi")
+    [about_him] = questions(office, url) - {about_her}
+
+    submit_form(office.admin, url, {"name": "Reza", about_her: "other", about_him: "same"})
+
+    assert has_address(*hers)
+    assert not has_address(*his)
+
+
+@pytest.mark.parametrize(("answer", "is_kept"), [("other", True), ("same", False)])
+@pytest.mark.parametrize("make", [course_invitation, job_application])
+def test_a_learners_erasure_asks_too(office, make, answer, is_kept):
+    him = build_trainings.learner("Reza", email=EMAIL)
+    record = make(office, "Mina")
+
+    erase(office, reverse("admin:trainings_learner_erase", args=[him.pk]), answer)
+
+    assert not has_address(him, "email")
+    assert has_address(*record) == is_kept
+
+
+@pytest.mark.parametrize("is_ticked", [False, True])
+@pytest.mark.parametrize("make", RECORDS)
+def test_a_producers_erasure_takes_another_name_only_if_ticked(office, make, is_ticked):
+    producer = build_firms.producer("Reza", state="left")
+    build_firms.representative(producer, office.reza)
+    row, field = make(office, "Mina")
+    [offered] = [found for found in personal_records.find(producer) if found.row == row]
+
+    erase_producer(firm=producer, by=build.user(), confirmed=[offered.key] if is_ticked else [])
+
+    office.reza.refresh_from_db()
+    assert office.reza.is_pseudonym
+    assert has_address(row, field) != is_ticked
