@@ -8,8 +8,10 @@ from persian.jalali import month_bounds
 from tests.support import build
 
 
-def add_plans(year: ProgramYear, count: int, *, months: int, decision: Decision, clerk: User) -> None:
-    """Each has four activities and two indicators. Every third plan is late."""
+def add_plans(
+    year: ProgramYear, count: int, *, months: int, decision: Decision, clerk: User, sentences: int = 1
+) -> None:
+    """Each has four activities and two indicators. Every third plan is late. ``sentences``: of each report."""
     for _plan in range(count):
         plan = build.plan(year=year, weight=Decimal(1))
         activities = [build.activity(plan, weight=Decimal(25), finish=year.end.replace(day=1)) for _step in range(4)]
@@ -22,6 +24,6 @@ def add_plans(year: ProgramYear, count: int, *, months: int, decision: Decision,
             build.payment(line, paid_on=last, by=clerk)
             for activity in activities:
                 text = f"جلسه {month} درباره {activity.title} از {plan.title} با مدیران واحدها برگزار شد."
-                build.entry(activity, Decimal(month * pace), last, by=clerk, narrative=text)
+                build.entry(activity, Decimal(month * pace), last, by=clerk, narrative=" ".join([text] * sentences))
             for indicator in indicators:
                 build.reading(indicator, Decimal(month * plan.number), last, by=clerk)

@@ -1,4 +1,4 @@
-"""Real servers for ``benchmarks.good``: gunicorn, and the kit's nginx before it; what they cost, told by the kernel."""
+"""Real servers for the benchmarks: gunicorn, and the kit's nginx before it; what they cost, told by the kernel."""
 
 import http.client
 import io
@@ -27,6 +27,11 @@ def free_port():
         return probe.getsockname()[1]
 
 
+def with_descendants(pid: int) -> list[int]:
+    children = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+    return [pid, *(found for child in children for found in with_descendants(int(child)))]
+
+
 class Server:
     """A command that listens on ``port`` until the block ends."""
 
@@ -50,8 +55,7 @@ class Server:
         self.process.wait()
 
     def processes(self):
-        children = Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text()
-        return [self.process.pid, *map(int, children.split())]
+        return with_descendants(self.process.pid)
 
     def cpu(self):
         """Nanoseconds of processor time so far."""
