@@ -49,7 +49,7 @@ def main() -> None:
         "enrolling with one address": (enrol, repeated, FOR_ONE_ADDRESS),
     }
     wrong = []
-    with started("start") as portal:
+    with started("start", DEMO="1", LOG_LEVEL="ERROR") as portal:  # the demo needs no mail server
         for name, (url, forms, allowed) in cases.items():
             began = time.monotonic()
             accepted = post_at_once(portal, url, forms).count(HTTPStatus.FOUND)

@@ -8,36 +8,43 @@ from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from django.db import connection
+
 from benchmarks.served import HOST, Server, free_port
 
 COMMAND = "from cluster_portal.command import main; main()"
+NOT_FOR_HOST = ("DATABASE_URL", "DEBUG", "DEMO", "ENV_FILE", "MEDIA_ROOT", "SAMPLE_PASSWORD", "STATIC_ROOT")
 READY_WITHIN = 600  # seconds; `host` first collects the static files and upgrades a copy of the data
 
 
 @contextmanager
-def started(command: str) -> Iterator[Server]:
+def started(command: str, **settings: str) -> Iterator[Server]:
     """Yield the portal once it answers."""
     port = free_port()
     with TemporaryDirectory(prefix="portal-started-", ignore_cleanup_errors=True) as folder:
         Path(folder, "staticfiles").mkdir()
         environment = {
             "DJANGO_SETTINGS_MODULE": "benchmarks.sweep.settings",
-            "DEMO": "0",
             "SECRET_KEY": secrets.token_urlsafe(50),
             "BACKUP_KEY": secrets.token_urlsafe(20),
-            "EMAIL_URL": f"filemail:///{folder}/mail",
-            "ENV_FILE": f"{folder}/.env",
-            "MEDIA_ROOT": f"{folder}/media",
-            "STATIC_ROOT": f"{folder}/staticfiles",
             "BIND": f"127.0.0.1:{port}",
         }
         if command == "host":
-            environment |= {"SITE_URL": f"https://{HOST}", "WITHOUT_DISK": "1"}
+            environment |= prepare_hosting(Path(folder))
         else:
-            environment |= {"SITE_URL": f"http://{HOST}:{port}", "PLAIN_HTTP": "1"}
-        with Server([sys.executable, "-c", COMMAND, "--folder", folder, command], port, **environment) as portal:
+            environment |= {"DEMO": "0", "PLAIN_HTTP": "1", "SITE_URL": f"http://{HOST}:{port}"}
+            environment |= {"MEDIA_ROOT": f"{folder}/media", "STATIC_ROOT": f"{folder}/staticfiles"}
+        words = [sys.executable, "-c", COMMAND, "--folder", folder, command]
+        with Server(words, port, **environment | settings) as portal:
             wait_until_ready(portal)
             yield portal
+
+
+def prepare_hosting(folder: Path) -> dict[str, str]:
+    """``host`` takes its data only from SQLite in its own folder, and ignores blank variables."""
+    with connection.cursor() as cursor:
+        cursor.execute("VACUUM INTO %s", [str(folder / "db.sqlite3")])
+    return dict.fromkeys(NOT_FOR_HOST, "") | {"SITE_URL": f"https://{HOST}", "WITHOUT_DISK": "1"}
 
 
 def wait_until_ready(portal: Server) -> None:
