@@ -7,19 +7,38 @@ from pathlib import Path
 
 from django.conf import settings
 
+from core.paths import data_folder
+
 LOCAL = {"", "localhost", "127.0.0.1", "::1"}
 DEBIAN_POSTGRES = Path("/var/lib/postgresql")
 FULL_BELOW = 1024 * 1024  # bytes
 POSTGRES_DISK_FULL = "53100"
+LXML_DISK_FULL = "IO_ENOSPC"  # openpyxl writes its sheets through lxml
+NO_TEMPORARY_FOLDER = "No usable temporary directory"
 
 
 def is_disk_full(error: BaseException | None) -> bool:
-    cause = (error and error.__cause__) or error
+    """Also if a library raised its own error in place of the disk's, as XlsxWriter does."""
+    if error is None:
+        return False
     return (
-        getattr(cause, "errno", None) in {errno.ENOSPC, errno.EDQUOT}
-        or getattr(cause, "sqlite_errorcode", 0) & 0xFF == sqlite3.SQLITE_FULL
-        or getattr(cause, "sqlstate", "") == POSTGRES_DISK_FULL
+        reports_full_disk(error) or lacks_temporary_folder(error) or is_disk_full(error.__cause__ or error.__context__)
     )
+
+
+def reports_full_disk(error: BaseException) -> bool:
+    return (
+        getattr(error, "errno", None) in {errno.ENOSPC, errno.EDQUOT}
+        or getattr(error, "sqlite_errorcode", 0) & 0xFF == sqlite3.SQLITE_FULL
+        or getattr(error, "sqlstate", "") == POSTGRES_DISK_FULL
+        or (type(error).__module__ == "lxml.etree" and str(error) == LXML_DISK_FULL)
+    )
+
+
+def lacks_temporary_folder(error: BaseException) -> bool:
+    """Before its first temporary file, Python tries to write to several folders, and hides why that failed."""
+    is_without_folder = isinstance(error, FileNotFoundError) and NO_TEMPORARY_FOLDER in str(error)
+    return is_without_folder and shutil.disk_usage(existing(data_folder())).free < FULL_BELOW
 
 
 def is_database_disk_full() -> bool:

@@ -39,11 +39,7 @@ class Command(BaseCommand):
                 else:
                     swap.upgrade(self.stdout.write, despite_checks=despite_checks)
         except (BackupError, DatabaseError, OSError, UpgradeError) as error:
-            if not was_disk_full(error):
+            if not is_disk_full(error):
                 raise CommandError(str(error)) from error
             records.discard_attempt()  # the data is unchanged, and the previous release needs the space
             raise CommandError(f"{error}\nThe disk is full. Enlarge it, or delete old backups.") from error
-
-
-def was_disk_full(error: BaseException | None) -> bool:
-    return error is not None and (is_disk_full(error) or was_disk_full(error.__cause__))
