@@ -5,7 +5,9 @@ import datetime as dt
 import pytest
 from django.utils import translation
 
+from actionplans.importing.progress import lead_sheets
 from actionplans.importing.progress.lead_sheets import name_file
+from actionplans.models import Activity
 from council.models import Institution
 from persian.jalali import format_day
 from tests.actionplans.lead_files import HEAD_ROW, build_year, download, sheet_url
@@ -14,6 +16,7 @@ from tests.support import build
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "plan")]
 TIR = dt.date(2024, 7, 21)
+SHAHRIVAR = dt.date(2024, 9, 21)
 
 
 @pytest.fixture(scope="module")
@@ -75,3 +78,19 @@ def test_month_must_have_begun(desk, time_machine, month):
 
 def test_import_starts_at_the_lists_month(desk):
     assert desk.get(import_url(), {"month": 4}).context["day_form"].initial == {"as_of": TIR}
+
+
+def test_other_leads_plans_are_not_read(desk, plan, monkeypatch):
+    for activity in Activity.objects.all():
+        build.entry(activity, 30, as_of=SHAHRIVAR)
+    dates = []
+    monkeypatch.setattr(lead_sheets, "read_last_values", lambda date: dates.append(date) or {})
+
+    download(desk, plan.lead)
+
+    [date] = dates
+    own = set(plan.activities.values_list("pk", flat=True))
+    assert list(date.plans) == [plan.pk]
+    assert set(date.activities) == own
+    assert set(date.recorded) == own
+    assert set(lead_sheets.read_last_figures(date)) == own
