@@ -6,7 +6,7 @@ import re
 from django.conf import settings
 from django.core.management import get_commands, load_command_class
 
-from cluster_portal.command import SERVERS
+from cluster_portal.command_help import SERVERS
 
 ROOT = settings.BASE_DIR
 USER_DOCS = ["README*.md", "docs/guide/*.md", "docs/operations/*.md", "templates/admin/help/*/*.html"]
