@@ -5,12 +5,14 @@ each with a paragraph a month for its four activities. ``DOCUMENTS`` different P
 """
 
 import datetime as dt
+import io
 import os
 import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from pathlib import Path
 
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"
 
@@ -33,7 +35,6 @@ PLANS = int(os.environ.get("PLANS", "9"))
 DOCUMENTS = int(os.environ.get("DOCUMENTS", "36"))
 MONTHS = 9
 PAGES = ["/", "/progress/1403/", "/progress/1403/plans/1/", "/council/decisions/", "/members/", "/en/"]
-BACKUP_SECONDS = 40  # the first backup begins with the portal
 
 
 def main() -> None:
@@ -44,13 +45,22 @@ def main() -> None:
 
 
 def measure(command: str, year: ProgramYear) -> None:
+    call_command("check_minutes", freeze=True, stdout=io.StringIO())  # or the nightly job would report them
     documents = document_urls(year)
     connection.close()
     with started(command) as portal:
-        report(portal, "its first backup", lambda: time.sleep(BACKUP_SECONDS))
+        report(portal, "starting, with the backup if one is due", lambda: wait_for_backup(portal))
         report(portal, "pages", lambda: download(portal, PAGES * 10, at_once=3))
         report(portal, f"{DOCUMENTS} PDFs of {PLANS} plans, one at a time", lambda: download(portal, documents))
         report(portal, "three at a time", lambda: download(portal, document_urls(year, shift=1)[:6], at_once=3))
+
+
+def wait_for_backup(portal: Server) -> None:
+    while True:
+        time.sleep(1)
+        with suppress(OSError):  # a process ended while it was being read
+            if not any(b"nightly" in Path(f"/proc/{pid}/cmdline").read_bytes() for pid in portal.processes()):
+                return
 
 
 def document_urls(year: ProgramYear, shift: int = 0) -> list[str]:

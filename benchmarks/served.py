@@ -19,6 +19,7 @@ ROOT = Path(__file__).resolve().parent.parent
 HOST = "localhost"
 BROWSER = {"Accept-Encoding": "gzip, deflate, br", "X-Forwarded-Proto": "https"}
 START_WITHIN = 60
+ANSWER_WITHIN = 600
 
 
 def free_port():
@@ -68,7 +69,7 @@ class Server:
 
     def ask(self, path, **headers):
         """(status, headers, body) over a connection of its own, as gunicorn's plain processes give it."""
-        talk = http.client.HTTPConnection(HOST, self.port, timeout=60)
+        talk = http.client.HTTPConnection(HOST, self.port, timeout=ANSWER_WITHIN)
         try:
             talk.request(
                 "GET", path, headers=BROWSER | {name.replace("_", "-"): value for name, value in headers.items()}
