@@ -153,7 +153,7 @@ def test_the_check_asks_three_questions_and_those_of_the_rate(client, django_ass
     made = certificate()
     check_page(client, made.code)
 
-    with django_assert_num_queries(3 + 7):  # the frame, the row, the book; the rate with its lock in the cache's table
+    with django_assert_num_queries(3 + 5):  # the frame, the row, the book; the rate with its lock in the cache's table
         check_page(client, made.code)
 
 
