@@ -75,7 +75,7 @@ def propose(number: int, count: int) -> Decision:
 
 
 def retitle(words: str) -> None:
-    """Every page changes, because Typst reuses the layout of what it has set before."""
+    """Change the text on every page."""
     for activity in Activity.objects.all():
         Activity.objects.filter(pk=activity.pk).update(title=f"{words}، گام {activity.pk}")
 

@@ -51,7 +51,7 @@ def main() -> None:
 
 
 def measure(write: Callable[[Document], bytes], year: ProgramYear) -> float:
-    """Seconds of processor time for reading and writing. One run, because Typst reuses the layout of an earlier one."""
+    """Seconds of processor time for reading and writing."""
     first, last = quarter_bounds(year.year, 3)
     started = time.process_time()
     write(period_document(year, first=first, last=last))

@@ -57,7 +57,7 @@ def add_plans(year: ProgramYear, count: int) -> None:
 
 
 def measure(write: Callable[[PlanDocument], bytes], year: ProgramYear) -> float:
-    """Seconds of processor time for reading and writing. One run, because Typst reuses the layout of an earlier one."""
+    """Seconds of processor time for reading and writing."""
     started = time.process_time()
     write(read_approved(year, year.end))
     return time.process_time() - started

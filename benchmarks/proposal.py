@@ -90,7 +90,7 @@ def print_invitations(pk: int) -> None:
 
 
 def measure(work: Callable[[], None], runs: int = RUNS) -> float:
-    """The least processor time, in milliseconds. A PDF gets one run, because Typst reuses an earlier layout."""
+    """The least processor time, in milliseconds."""
     times = []
     for _run in range(runs):
         started = time.process_time()

@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 
 from django.db import connection
 
-from benchmarks.served import HOST, Server, free_port
+from benchmarks.served import HOST, ROOT, Server, free_port
 
 COMMAND = "from cluster_portal.command import main; main()"
 NOT_FOR_HOST = ("DATABASE_URL", "DEBUG", "DEMO", "ENV_FILE", "MEDIA_ROOT", "SAMPLE_PASSWORD", "STATIC_ROOT")
@@ -28,6 +28,7 @@ def started(command: str, **settings: str) -> Iterator[Server]:
             "SECRET_KEY": secrets.token_urlsafe(50),
             "BACKUP_KEY": secrets.token_urlsafe(20),
             "BIND": f"127.0.0.1:{port}",
+            "PYTHONPATH": str(ROOT),
         }
         if command == "host":
             environment |= prepare_hosting(Path(folder))

@@ -1,6 +1,5 @@
 """Typst holds no memory between documents, and sets one at a time."""
 
-import platform
 import threading
 from contextlib import suppress
 from pathlib import Path
@@ -14,8 +13,6 @@ from tests.test_architecture import ROOT, code_of, rooms_files
 NEED = 40  # megabytes
 LARGE = f'#let rows = range({NEED * 100}).map(number => "x" * 10000 + str(number))'
 
-needs_glibc = pytest.mark.skipif(platform.libc_ver()[0] != "glibc", reason="reads /proc and expects malloc_trim")
-
 
 def megabytes() -> float:
     status = Path("/proc/self/status").read_text()
@@ -27,7 +24,6 @@ def compile_source(source: str) -> None:
         compiler.compile(input=source.encode(), format="svg")
 
 
-@needs_glibc
 @pytest.mark.parametrize("ending", ["", "#context panic()"], ids=["made", "failed"])
 def test_memory_is_returned(ending):
     compile_source("Loads the library.")

@@ -22,7 +22,6 @@ LIST = "/en/admin/members/firm/export/xlsx/"
 
 pytestmark = [
     pytest.mark.django_db,
-    pytest.mark.skipif(not FULL.exists(), reason="needs Linux's full device"),
     pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning", "ignore::ResourceWarning"),
 ]
 
