@@ -17,7 +17,9 @@ from lxml import html
 
 from benchmarks.sweep.tasks import Task
 from core import modules
-from council.models import ProgramYear
+from council.domain.calling.guests import guests_of
+from council.domain.calling.links import answer_token
+from council.models import Meeting, ProgramYear
 from editions.domain.period_addresses import Scope
 from editions.domain.periods import quarters
 from tests.support.addresses import named_addresses
@@ -47,7 +49,7 @@ class Crawl:
         starts = [reverse(name) for name in START_PAGES]
         self.found.difference_update(START_PAGES)
         self.follow(role, client, starts, seen)
-        self.follow(role, client, [*form_urls(), *registry_urls()], seen)
+        self.follow(role, client, [*form_urls(), *invitation_urls(), *registry_urls()], seen)
         self.follow(role, client, list(self.resolver_urls()), seen)
 
     def follow(self, role: str, client: Client, urls: list[str], seen: set[str]) -> None:
@@ -128,6 +130,13 @@ def form_urls() -> Iterator[str]:
     finished = [Scope(year, one.first, one.end) for year in years for one in quarters(year) if one.is_finished]
     for scope in finished[-1:]:
         yield from map(scope.url, PERIOD_FILES)
+
+
+def invitation_urls() -> Iterator[str]:
+    """A member's link to each called meeting, which otherwise only a message holds."""
+    for meeting in Meeting.objects.filter(state=Meeting.State.CALLED).order_by("-held_on"):
+        for guest in guests_of(meeting)[:1]:
+            yield reverse("council:answer", args=[answer_token(meeting, guest)])
 
 
 def links(url: str, response: HttpResponse) -> list[str]:
