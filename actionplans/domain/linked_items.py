@@ -39,7 +39,7 @@ def describe_whole_plans(plans: QuerySet[ActionPlan]) -> subjects.Snapshot:
     """The items that would approve these plans as they stand."""
     loaded = plans.select_related("year", "lead").prefetch_related("sections", "partners", "indicators")
     rows = list(loaded.order_by("number"))
-    activities = activities_by_plan([plan.pk for plan in rows]) if rows else {}
+    activities = activities_by_plan(rows) if rows else {}
     return [approval_item(plan, activities[plan.pk]).stored(PLANS) for plan in rows]
 
 
@@ -58,9 +58,11 @@ def plan_number(plan: ActionPlan) -> tuple[str, str]:
     return localised(plan.key, "fa"), plan.key
 
 
-def activities_by_plan(plans: Sequence[int]) -> dict[int, list[Activity]]:
+def activities_by_plan(plans: Sequence[ActionPlan]) -> dict[int, list[Activity]]:
     """All activities of a draft; of an approved plan those that no amendment has dropped."""
-    rows: QuerySet[Activity] = Activity.objects.filter(plan__approved_by=None) | Activity.objects.in_newest_baseline()
+    rows: QuerySet[Activity] = Activity.objects.filter(plan__approved_by=None)
+    if any(plan.approved_by_id for plan in plans):
+        rows |= Activity.objects.in_newest_baseline()
     found = defaultdict(list)
     for row in rows.filter(plan__in=plans).order_by("number"):
         found[row.plan_id].append(row)

@@ -41,10 +41,11 @@ def compile_annotations(rows: QuerySet[Any, Any]) -> dict[str, RawSQL]:
     if query.count_active_tables() > 1:
         raise ValueError("Only annotations that need no join can be compiled.")
     compiler = query.get_compiler(rows.db)
-    return {
-        name: fixed_sql(*compiler.compile(column), column.output_field)
-        for name, column in query.annotation_select.items()
-    }
+    columns = {}
+    for name, column in query.annotation_select.items():
+        sql, params = compiler.compile(column)
+        columns[name] = fixed_sql(sql, params, column.output_field)
+    return columns
 
 
 def annotations_compiled_daily(build: Callable[..., QuerySet[Any]]) -> Callable[..., dict[str, RawSQL]]:

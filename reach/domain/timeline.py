@@ -114,7 +114,9 @@ def courses(firm: Firm) -> list[Entry]:
 
 def bids(firm: Firm, user: User) -> list[Entry]:
     """Neither the price nor the text of a bid is shown."""
-    behind = NeedAnswer.objects.behind(firm.records).values("pk")
+    behind = list(NeedAnswer.objects.behind(firm.records).values_list("pk", flat=True))
+    if not behind:  # most firms never bid, and who may read a bid takes long to ask
+        return []
     rows = sources.bids(user).filter(pk__in=behind).select_related("need__institution").order_by("-state")
     return [
         Entry(
@@ -155,7 +157,17 @@ def joint_actions(firm: Firm) -> list[Entry]:
 
 
 def participation(firm: Firm, user: User) -> list[Entry]:
-    """What the firm took part in, as far as this person may see it."""
+    """What the firm took part in, as far as this person may see it.
+
+    Read once for each instance, because the member's page both counts and lists it.
+    """
+    read: dict[int, list[Entry]] = vars(firm).setdefault("participation_read", {})
+    if user.pk not in read:
+        read[user.pk] = read_participation(firm, user)
+    return read[user.pk]
+
+
+def read_participation(firm: Firm, user: User) -> list[Entry]:
     found = []
     if user.has_perm("notices.view_notice"):
         found += gatherings(firm) + purchases(firm)

@@ -21,6 +21,7 @@ ARGUMENTS = {
     "reading_columns": [(DAY,)],
     "role_permissions": [(1,)],
     "unanswered_returns": [(ProgressEntry,), (IndicatorReading,)],
+    "unreported_on": [(DAY,)],
 }
 
 
