@@ -6,7 +6,7 @@ The translations are applied when a page is rendered. Stored rows, checksums and
 import html
 import re
 import tomllib
-from functools import cache, lru_cache
+from functools import cache
 
 from django.conf import settings
 from django.http import HttpResponse, HttpResponseBase
@@ -58,13 +58,8 @@ def stored_texts(typed: str) -> list[str]:
     """For searching a demo: the sample texts whose English contains every typed word."""
     if not settings.DEMO or len(typed) < SHORTEST_SEARCH:
         return []
-    return list(_texts_with(typed.lower()))
-
-
-@lru_cache(maxsize=4)  # the admin's search asks once for each list
-def _texts_with(typed: str) -> tuple[str, ...]:
-    words = typed.split()
-    return tuple(persian for persian, english in _pairs() if all(word in english.lower() for word in words))
+    words = typed.lower().split()
+    return [persian for persian, english in _pairs() if all(word in english.lower() for word in words)]
 
 
 def translate_sample_page(response: HttpResponseBase) -> None:

@@ -149,10 +149,8 @@ class MessageAdmin(ListedAdmin):
     def get_readonly_fields(self, request, obj=None):
         return self.get_fields(request, obj)
 
-    def get_search_results(self, request, queryset, search_term):
-        if search_term:
-            queryset = queryset.filter(kind_name__in=kinds.readable_names())
-        return super().get_search_results(request, queryset, search_term)
+    def get_matching_rows(self, request, term):
+        return super().get_matching_rows(request, term).filter(kind_name__in=kinds.readable_names())
 
     @admin.action(description=_("Resend selected messages (cannot be recalled)"), permissions=["change"])
     def send_again(self, request, queryset):

@@ -40,8 +40,11 @@ class ActivityAdmin(PlanRowAdmin):
     ]  # fmt: skip
     readonly_fields = ["of_plan", "shown_start", "shown_finish", "its_entries"]
 
+    def get_visible_rows(self, request):
+        return super().get_queryset(request)
+
     def get_queryset(self, request):
-        return super().get_queryset(request).with_reported(as_of=today())
+        return self.get_visible_rows(request).with_reported(as_of=today())
 
     @admin.display(description=_("number"), ordering="number")
     def shown_key(self, activity):

@@ -79,8 +79,11 @@ class RecordedAdmin(ReplacedFormAdmin):
             return reverse("admin:actionplans_progress_desk")
         return reverse("admin:actionplans_actionplan_progress", args=[subject.plan_id])
 
+    def get_visible_rows(self, request):
+        return super().get_queryset(request)
+
     def get_queryset(self, request):
-        rows = super().get_queryset(request)
+        rows = self.get_visible_rows(request)
         return rows.with_verdict().annotate(
             is_undone=rows.undo_exists(),
             is_withdrawn=rows.undo_exists(is_withdrawal=True),

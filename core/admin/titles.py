@@ -7,7 +7,7 @@ from html import unescape
 from typing import Any
 
 from django.conf import settings
-from django.db.models import Min, Model, Q
+from django.db.models import FETCH_PEERS, Min, Model, Q, QuerySet
 from django.http import HttpRequest
 from django.utils import translation
 
@@ -25,9 +25,9 @@ def title_reader(admin: Any, request: HttpRequest) -> Callable[[Model], str]:
     return lambda row: str(normalise(unescape(TAGS.sub("", ASIDE.sub("", str(read(row))))), one_line=True))
 
 
-def with_related(admin: Any, rows: Any) -> Any:
-    """The rows with what their titles read."""
-    return rows.select_related(*admin.list_select_related) if admin.list_select_related else rows
+def for_titles(rows: QuerySet[Any]) -> QuerySet[Any]:
+    """Without the joins of a list's other columns. A relation that a title does read costs one query for all rows."""
+    return rows.select_related(None).prefetch_related(None).fetch_mode(FETCH_PEERS)
 
 
 def matches_title(admin: Any, request: HttpRequest, typed: str) -> Q:
@@ -36,10 +36,12 @@ def matches_title(admin: Any, request: HttpRequest, typed: str) -> Q:
     words = WORD.findall(search_key(typed))
     if not (key and words):
         return Q()
-    rows = admin.get_queryset(request).order_by()
+    rows = admin.get_visible_rows(request).order_by()
     if key != "pk":
         rows = rows.filter(pk__in=rows.values(key).annotate(one=Min("pk")).values("one"))
-    rows = list(with_related(admin, rows))
+    rows = list(for_titles(rows))
+    if not rows:
+        return Q()
     found = set[Any]()
     for language, _name in settings.LANGUAGES:
         with translation.override(language):

@@ -103,8 +103,11 @@ class ChargeAdmin(ListedAdmin):
     status = column(_("status"), "", status_of, order="balance")
     membership = column("", "firm", lambda firm: "" if firm.state == Firm.State.ACTIVE else firm.get_state_display())
 
+    def get_visible_rows(self, request: HttpRequest) -> Any:
+        return Charge.objects.visible_to(request.user)
+
     def get_queryset(self, request: HttpRequest) -> Any:
-        return Charge.objects.visible_to(request.user).with_balance().select_related("schedule", "firm")
+        return self.get_visible_rows(request).with_balance().select_related("schedule", "firm")
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         years = year_totals()
@@ -184,8 +187,11 @@ class PaymentAdmin(ImportingAdmin, OpensAccount):
     status = column(_("status"), "", payment_status)
     is_sample = column(_("sample"), "", lambda row: purpose_of(row).is_sample)
 
+    def get_visible_rows(self, request: HttpRequest) -> Any:
+        return Payment.objects.visible_to(request.user)
+
     def get_queryset(self, request: HttpRequest) -> Any:
-        return Payment.objects.visible_to(request.user).with_subject().with_self_recorded()
+        return self.get_visible_rows(request).with_subject().with_self_recorded()
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         return super().changelist_view(request, {"is_partial": hides_course_fees(request.user)} | (extra_context or {}))

@@ -9,7 +9,7 @@ from django.utils.translation import pgettext_lazy
 
 from core.admin.admin import column
 from core.admin.cells import first_and_count
-from core.admin.search import matches_translation
+from core.admin.search import Phrase, matches_translation
 from council.admin.base import ReadableHistoryAdmin, TypedAdmin
 from filing.admin import ReadOnlyAdmin
 from members.admin.city_filter import CityFilter
@@ -92,21 +92,19 @@ class FirmAdmin(ExportFirmsMixin, TypedAdmin, ReadOnlyAdmin, ReadableHistoryAdmi
             raise Http404
         return member.member_page(request, int(object_id))
 
-    def get_search_results(self, request, queryset, search_term):
+    def get_matching_rows(self, request, search_term):
         """The shared search, and also names in any spelling (ك/ک, ZWNJ, «شرکت») and codes in any digits."""
-        term = normalise(search_term, one_line=True)[:160]
-        if not term:
-            return queryset, False
+        term = normalise(search_term.typed, one_line=True)[:160]
         found = Q(match_key__contains=match_key(term)) if match_key(term) else Q(pk__in=[])
         found |= Q(tracking_code=term.upper())
-        found |= Q(pk__in=super().get_search_results(request, queryset, term)[0].values("pk"))
+        found |= Q(pk__in=super().get_matching_rows(request, search_term).values("pk"))
         if code := canonical_code(term):
             found |= Q(national_id=code) | Q(licence_number=code) | Q(contact_phone=code)
         if mobile := mobile_of(term):
             found |= Q(contact_phone__in=spellings(mobile))
         if (latin := to_latin(term)).isascii():
-            found |= Q(name_en__icontains=latin) | matches_translation(Firm, ["name"], latin)
-        return queryset.filter(found), False
+            found |= Q(name_en__icontains=latin) | matches_translation(Firm, ["name"], Phrase(latin))
+        return Firm.objects.filter(found).order_by()
 
     status = column(_("status"), "", status_badge, order="state")
     sector = column(_("sector"), "listed_sectors", first_and_count, order=None)

@@ -15,8 +15,8 @@ from django.utils.translation import gettext as _
 
 from accounts.domain.current_user import signed_in_user
 from accounts.models import User
-from core.admin.admin import LONGEST_SEARCH
 from core.admin.pages import REFUSED, for_who_may, framed
+from core.admin.search import LONGEST_SEARCH
 from core.sample_marks import sample_context
 from members.importing.sending import send_list
 from members.models import Firm

@@ -4,7 +4,7 @@ import pytest
 from django.contrib import admin
 from django.utils import translation
 
-from core.admin.titles import title_reader, with_related
+from core.admin.titles import for_titles, title_reader
 from council.models import Meeting
 from market.models import ProcurementCase
 from persian.digits import to_latin, to_persian
@@ -40,7 +40,7 @@ def test_every_list_finds_its_titles(asking, language):
         if one.is_single or hasattr(one, "list_screen") or model._meta.label in UNSEARCHED:
             continue
         rows = one.get_queryset(asking)
-        for row in with_related(one, rows)[:1]:
+        for row in for_titles(one.get_visible_rows(asking))[:1]:
             tried.add(model)
             with translation.override(language):
                 title = title_of(row, asking)

@@ -23,8 +23,9 @@ from actionplans.admin.payments.receipts import MAY_CHANGE, build_receipt_url, c
 from actionplans.importing.payments import blank_payments, payments_importer
 from actionplans.models import FormerReceipt, Funding, Payment
 from core.admin.actions import Action
-from core.admin.admin import LONGEST_SEARCH, column
+from core.admin.admin import column
 from core.admin.record_parts import Row, RowList
+from core.admin.search import LONGEST_SEARCH, SearchTerm
 from core.admin.years import program_year_filter
 from core.governance import gettext_lazy as _
 from filing.admin import ReadOnlyAdmin
@@ -114,18 +115,17 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
     def get_queryset(self, request: HttpRequest) -> Any:
         return Payment.objects.visible_to(request.user).order_by(*self.ordering)
 
-    def get_search_results(self, request: HttpRequest, queryset: Any, search_term: str) -> tuple[Any, bool]:
+    def get_matching_rows(self, request: HttpRequest, term: SearchTerm) -> Any:
         """An amount or a day, typed as in the payment form, adds to what the words find."""
-        found, has_duplicates = super().get_search_results(request, queryset, search_term)
-        typed = search_term.strip()[:LONGEST_SEARCH]
-        if not typed:
-            return found, has_duplicates
-        matches = Q(pk__in=found.order_by().values("pk"))
+        found = super().get_matching_rows(request, term)
+        typed = term.typed.strip()[:LONGEST_SEARCH]
+        everything = self.opts.base_manager.order_by()
         with suppress(ValueError):
-            matches |= Q(paid_on=parse_any_day(typed))
+            found |= everything.filter(paid_on=parse_any_day(typed))
         with suppress(ValidationError):
-            matches |= Q(pk__in=queryset.of_amount(RialField().clean(typed)).order_by().values("pk"))
-        return queryset.filter(matches), False
+            of_amount = Payment.objects.of_amount(RialField().clean(typed))
+            found |= everything.filter(pk__in=of_amount.order_by().values("pk"))
+        return found
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         response = super().changelist_view(request, extra_context)
