@@ -36,10 +36,12 @@ def matches_title(admin: Any, request: HttpRequest, typed: str) -> Q:
     words = WORD.findall(search_key(typed))
     if not (key and words):
         return Q()
-    rows = admin.get_visible_rows(request).order_by()
-    if key != "pk":
-        rows = rows.filter(pk__in=rows.values(key).annotate(one=Min("pk")).values("one"))
-    rows = list(for_titles(rows))
+    if key == "pk":
+        examples = admin.get_visible_rows(request).order_by()
+    else:  # any row will do, because the key alone decides the title, and only the key is returned
+        everything = admin.opts.base_manager.order_by()
+        examples = everything.filter(pk__in=everything.values(key).annotate(one=Min("pk")).values("one"))
+    rows = list(for_titles(examples))
     if not rows:
         return Q()
     found = set[Any]()
