@@ -7,6 +7,7 @@ import pytest
 from django.contrib.auth.models import Group
 
 from accounts.domain import roles
+from accounts.registries import waiting
 from actionplans.models import PlanProposal
 from council import services
 from council.models import Invitation, Meeting, ProgramYear, Seat, Vote
@@ -62,10 +63,43 @@ def test_admin_link_opens_admin(seat):
     assert page_of(seat.user, url).url.startswith("/en/admin/")
 
 
+def fetched_tasks(user):
+    [url] = page_of(user).tree.xpath("//*[@id='ballots']//@data-tasks")
+    return page_of(user, url)
+
+
 def test_second_role_has_one_task(facilitator):
     build.seat(user=facilitator)
     build.action_item(due_on=today() - DAY)
-    assert page_of(facilitator).tree.xpath("//*[@id='ballots']//a/@href") == ["/en/admin/"]
+    fetched = fetched_tasks(facilitator)
+    assert fetched.tree.xpath("//a/@href") == ["/en/admin/"]
+    assert "Overdue action items" in fetched.text
+
+
+def test_fetched_heading_counts_all_tasks(facilitator):
+    invite(build.seat(user=facilitator))
+    build.action_item(due_on=today() - DAY)
+    assert texts(page_of(facilitator), "//h2[@id='h-ballots']") == ["Awaiting you 1"]
+    assert texts(fetched_tasks(facilitator), "//h2") == ["Awaiting you 2"]
+
+
+@pytest.mark.parametrize("listed", ["", "x", "-1", "²"])
+def test_bad_count_is_zero(facilitator, listed):
+    build.seat(user=facilitator)
+    build.action_item(due_on=today() - DAY)
+    assert texts(page_of(facilitator, f"{URL}tasks/?listed={listed}"), "//h2") == ["Awaiting you 1"]
+
+
+def test_page_reads_no_staff_queue(facilitator, monkeypatch):
+    monkeypatch.setattr(waiting, "items_for", lambda *_arguments, **_options: pytest.fail("They were read."))
+    build.seat(user=facilitator)
+    page = page_of(facilitator)
+    assert page.tree.xpath("//*[@id='ballots']//a/@href") == ["/en/admin/"]
+    assert "Nothing pending" not in page.text
+
+
+def test_plain_member_fetches_no_tasks(seat):
+    assert page_of(seat.user).tree.xpath("//@data-tasks") == []
 
 
 @pytest.mark.parametrize(("field", "days"), [("valid_to", -1), ("valid_from", 1)])
