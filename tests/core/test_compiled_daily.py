@@ -14,7 +14,8 @@ from council.models import Section
 from persian.jalali import today
 
 DAY = dt.date(2030, 6, 1)
-ARGUMENTS = {"overdue_in": [(1, DAY)], "unanswered_returns": [(ProgressEntry,), (IndicatorReading,)]}
+REPORTS = [(ProgressEntry,), (IndicatorReading,)]
+ARGUMENTS = {"overdue_in": [(1, DAY)], "unanswered_returns": REPORTS, "is_replaced": REPORTS, "is_retracted": REPORTS}
 
 
 def at(hour, day=DAY):

@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.core.exceptions import ValidationError
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Q, QuerySet
 
 from accounts.models import User
+from core.db.conditions import compiled_condition
 from core.governance import gettext as _
 from council.models import AgendaItem, Ballot, Decision, Invitation
 from council.registries import effects
@@ -102,13 +103,18 @@ def refresh_text(decision: Decision) -> None:
             subject.refresh_text(decision)
 
 
-def has_links() -> Q:
-    """The condition on decisions that have linked items. It spares describing those that have none."""
+@compiled_condition
+def is_linked() -> QuerySet[Decision]:
     condition = Q(pk__in=[])
     for kind in effects.kinds().values():
         if not kind.is_way:
             condition |= kind.which
-    return Q(Exists(Decision.objects.filter(condition, pk=OuterRef("pk"))))
+    return Decision.objects.filter(condition)
+
+
+def has_links() -> Q:
+    """The condition on decisions that have linked items. It spares describing those that have none."""
+    return Q(is_linked())
 
 
 def has_lost_links(decision: Decision) -> bool:
