@@ -12,6 +12,7 @@ from accounts.domain.colleagues import staff_with
 from accounts.domain.current_user import AnyUser
 from actionplans.models import ActionPlan
 from core.db.constraints import always
+from core.db.subqueries import compiled_daily
 from members.models import Firm, JointAction, Representative
 from members.services.erasure import erased_slug
 from persian.fields import NormalisedCharField, NormalisedTextField
@@ -23,10 +24,15 @@ def can_be_visited(firm: Firm) -> bool:
     return firm.state not in (Firm.State.DRAFT, Firm.State.MERGED) and firm.slug != erased_slug(firm)
 
 
+@compiled_daily
+def visiting_staff() -> Any:
+    return staff_with("reach.add_visit")
+
+
 def left_to_colleagues(user: AnyUser | None) -> Any:
     """The firms that the user represents, if somebody who does not can record their visits."""
     own_people = Representative.objects.current().filter(firm=OuterRef(OuterRef("pk"))).values("user")
-    return Firm.objects.of(user).filter(Exists(staff_with("reach.add_visit").exclude(pk__in=own_people)))
+    return Firm.objects.of(user).filter(Exists(visiting_staff().exclude(pk__in=own_people)))
 
 
 class VisitQuerySet(models.QuerySet["Visit"]):

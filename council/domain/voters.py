@@ -88,13 +88,15 @@ def voters_of(ballot: Ballot) -> list[Voter]:
     return [Voter(paper, own_seats(paper, seats)) for paper in papers]
 
 
-def open_papers(user: User, seats: Iterable[Seat]) -> list[BallotPaper]:
+def open_papers(user: User, seats: Iterable[Seat], *, with_proposals: bool = True) -> list[BallotPaper]:
     """The papers of open ballots that belong to the holder of these seats. One query, none without a vote."""
     own = [seat for seat in seats if seat.user_id == user.pk and seat.is_voting and not seat.alternate_for_id]
     if not own:
         return []
     papers = BallotPaper.objects.filter(ballot__in=Ballot.objects.open_on(today()))
-    papers = papers.select_related("ballot__decision__agenda_item", "seat__institution")
+    papers = papers.select_related("seat__institution")
+    if with_proposals:
+        papers = papers.select_related("ballot__decision__agenda_item")
     return [paper for paper in papers.order_by("ballot__last_day", "pk") if own_seats(paper, own)]
 
 

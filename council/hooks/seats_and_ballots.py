@@ -3,12 +3,14 @@
 import datetime as dt
 from collections.abc import Iterator
 
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from accounts.domain import roles
 from accounts.models import User
 from accounts.registries import address_changes, affiliations, role_terms, waiting
 from accounts.registries.affiliations import Affiliation
+from core.db.subqueries import compiled_daily
 from core.governance import gettext as _
 from council.domain.vacancies import vacant_seats
 from council.domain.voters import open_papers
@@ -25,7 +27,7 @@ from persian.jalali import today
 
 def ballots_to_vote_in(user: User) -> list[waiting.WaitingItem]:
     """For the dashboard of a member who also works in the admin. One query, two for a member with a vote."""
-    count = sum(not paper.choice for paper in open_papers(user, seats_of(user)))
+    count = sum(not paper.choice for paper in open_papers(user, seats_of(user), with_proposals=False))
     url = f"{reverse('council:desk')}#h-ballots"
     return (
         [waiting.WaitingItem(count, _("Proposals awaiting your vote"), url, kind=waiting.Kind.PERSON)] if count else []
@@ -43,19 +45,24 @@ def seats_to_fill(user: User) -> list[waiting.WaitingItem]:
     return [waiting.WaitingItem(len(seats), title, url, names, kind=waiting.Kind.LATE)]
 
 
+@compiled_daily
+def unseated_supervisors() -> QuerySet[User]:
+    seats = Seat.objects.filter(user__isnull=False)
+    continuing = seats.overlapping(today() + dt.timedelta(days=1))
+    people = User.objects.filter(is_active=True, groups__name=roles.SUPERVISOR, pk__in=seats.values("user"))
+    return people.exclude(pk__in=continuing.values("user"))
+
+
 def former_supervisors(user: User) -> list[waiting.WaitingItem]:
     """From their seat's last day, for those who can remove a role or end a seat. One query."""
     may_remove = user.has_perm("accounts.change_user")
     if not (may_remove or user.has_perm("council.change_seat")):
         return []
-    seats = Seat.objects.filter(user__isnull=False)
-    continuing = seats.overlapping(today() + dt.timedelta(days=1))
-    people = User.objects.filter(is_active=True, groups__name=roles.SUPERVISOR, pk__in=seats.values("user"))
     title = _("%(person)s still has the supervisor’s role")
     hint = _("The role does not end with the seat. An administrator can remove it.")
     help_url = reverse("admin:help_page", args=["leaving"])
     items = []
-    for person in people.exclude(pk__in=continuing.values("user")).order_by("pk"):
+    for person in unseated_supervisors().order_by("pk"):
         url = reverse("admin:accounts_user_change", args=[person.pk]) if may_remove else help_url
         items.append(waiting.WaitingItem(1, title % {"person": person}, url, hint, kind=waiting.Kind.LATE))
     return items

@@ -5,6 +5,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy
 
 from accounts.registries.waiting import WaitingItem
+from core.db.subqueries import compiled_daily
 from core.governance import gettext as _
 from council.models import Decision, ProgramYear
 from council.registries.effects import Kind
@@ -40,12 +41,14 @@ def panel(template, rows):
     return {"template": template, "context": {"editions": rows, "is_sample": is_sample}} if rows else None
 
 
+@compiled_daily
 def years_without_edition():
     """Closed years with no final annual report; one that was withdrawn does not count."""
     frozen = YearEdition.objects.frozen().filter(year=OuterRef("pk"), taken_back__isnull=True)
     return ProgramYear.objects.filter(~Exists(frozen), state=ProgramYear.State.CLOSED)
 
 
+@compiled_daily
 def years_to_publish():
     """Years whose newest annual report is final but not published. One that a newer version follows waits no more."""
     newer = YearEdition.objects.filter(year=OuterRef("year"), number__gt=OuterRef("number"))

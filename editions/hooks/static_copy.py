@@ -12,7 +12,7 @@ from editions.models.static_copy import MAY_COPY
 
 def waiting_items(user: Any) -> list[WaitingItem]:
     """It stays after the ZIP has expired, because the copy is still on the website."""
-    if not user.has_perm(MAY_COPY):
+    if not user.has_perm(MAY_COPY) or not StaticCopy.objects.exists():  # most offices never make one
         return []
     last: Any = StaticCopy.objects.finished().first()
     if last is None or not last.is_outdated:

@@ -4,11 +4,14 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from accounts.registries.waiting import Kind, WaitingItem
+from core.db.subqueries import compiled_daily
 from members.models import Firm, FirmChange, FirmReview
 from members.views.directory.confirming import firms_to_ring
 from persian.jalali import format_moment
 from persian.numbers import number
 from persian.pairs import in_language
+
+unconfirmed_firms = compiled_daily(firms_to_ring)
 
 
 def waiting_items(user):
@@ -50,7 +53,7 @@ def profiles_item():
         "Firms that have not responded to three messages about their profile appear here, with their phone numbers."
     )
     return WaitingItem(
-        firms_to_ring().count(),
+        unconfirmed_firms().count(),
         _("Firms to call about their profile"),
         f"{reverse('admin:members_review_queue')}#h-to_ring",
         hint,
