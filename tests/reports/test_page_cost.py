@@ -83,7 +83,7 @@ QUERIES = {
     "/progress/1403/money/": 9,
     "/": 16,
     PLAN: 12,
-    f"{PLAN}history/": 23,
+    f"{PLAN}history/": 21,
 }
 
 
