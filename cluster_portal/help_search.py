@@ -82,7 +82,7 @@ def _best_section(name: str, phrase: re.Pattern[str], words: list[re.Pattern[str
 
 def _pattern(word: str) -> re.Pattern[str]:
     """Matches from the start of a word, and across spaces, because Persian compounds are typed joined or apart."""
-    first, *others = word
+    first, *others = list(word)
     # Not “\b” in front: a pattern that begins with a letter skips to that letter, which is several times faster.
     return re.compile(" ?".join([rf"{first}(?<!\w.)", *others]))
 

@@ -48,6 +48,14 @@ def test_visible_rows_are_the_lists(rf, request, role):
     assert differing == []
 
 
+def test_visible_rows_are_ordered(rf, superuser):
+    """An aggregate drops a model's order, and PostgreSQL then shows any five of the matches."""
+    asking = rf.get("/")
+    asking.user = superuser
+    lists = [one for one in admin.site._registry.values() if hasattr(one, "get_visible_rows") and one.opts.ordering]
+    assert [one for one in lists if not one.get_visible_rows(asking).ordered] == []
+
+
 @pytest.mark.parametrize("most_keys", [0, search.MOST_KEYS])
 def test_hidden_match_is_not_shown(client, superuser, monkeypatch, most_keys):
     monkeypatch.setattr(search, "MOST_KEYS", most_keys)

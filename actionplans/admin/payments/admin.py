@@ -123,7 +123,8 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
         with suppress(ValueError):
             found |= everything.filter(paid_on=parse_any_day(typed))
         with suppress(ValidationError):
-            of_amount = Payment.objects.of_amount(RialField().clean(typed))
+            payments: Any = Payment.objects.all()
+            of_amount = payments.of_amount(RialField().clean(typed))
             found |= everything.filter(pk__in=of_amount.order_by().values("pk"))
         return found
 
