@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import BooleanField, F, Func, QuerySet
 from django.db.models.expressions import RawSQL
 
-from core.db.subqueries import COMPILED, compile_query
+from core.db.subqueries import COMPILED, STATEMENTS_KEPT, compile_query, fixed_sql
 from persian.jalali import today
 
 
@@ -25,9 +25,9 @@ def compiled_condition(build: Callable[..., QuerySet[Any]]) -> Callable[..., IsA
     ``build`` may depend on the same as that of ``compiled_daily``.
     """
 
-    @lru_cache(maxsize=16)
+    @lru_cache(maxsize=STATEMENTS_KEPT)
     def compiled(_day: Any, *args: Any) -> RawSQL:
-        return RawSQL(*compile_query(build(*args).order_by().values("pk")))  # noqa: S611  (the ORM wrote it)
+        return fixed_sql(*compile_query(build(*args).order_by().values("pk")))
 
     def condition(*args: Any, key: str = "pk") -> IsAmong:
         return IsAmong(compiled(today(), *args), F(key))

@@ -75,7 +75,7 @@ def compiled_daily(build: Callable[..., QuerySet[Any]]) -> Callable[..., QuerySe
     @lru_cache(maxsize=STATEMENTS_KEPT)
     def compiled(_day: Any, *args: Any) -> tuple[Any, RawSQL]:
         rows = build(*args).order_by().values("pk")
-        return rows.model, RawSQL(*compile_query(rows))  # noqa: S611  (the ORM wrote it)
+        return rows.model, fixed_sql(*compile_query(rows))
 
     @wraps(build)
     def rows(*args: Any) -> QuerySet[Any]:
