@@ -1,4 +1,4 @@
-"""Real servers for ``benchmarks.good``: gunicorn, and the kit's nginx before it; what they cost, told by the kernel."""
+"""Real servers for the benchmarks: gunicorn, and the kit's nginx before it; what they cost, told by the kernel."""
 
 import http.client
 import io
@@ -19,12 +19,18 @@ ROOT = Path(__file__).resolve().parent.parent
 HOST = "localhost"
 BROWSER = {"Accept-Encoding": "gzip, deflate, br", "X-Forwarded-Proto": "https"}
 START_WITHIN = 60
+ANSWER_WITHIN = 600
 
 
 def free_port():
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         return probe.getsockname()[1]
+
+
+def with_descendants(pid: int) -> list[int]:
+    children = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+    return [pid, *(found for child in children for found in with_descendants(int(child)))]
 
 
 class Server:
@@ -50,8 +56,7 @@ class Server:
         self.process.wait()
 
     def processes(self):
-        children = Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text()
-        return [self.process.pid, *map(int, children.split())]
+        return with_descendants(self.process.pid)
 
     def cpu(self):
         """Nanoseconds of processor time so far."""
@@ -64,7 +69,7 @@ class Server:
 
     def ask(self, path, **headers):
         """(status, headers, body) over a connection of its own, as gunicorn's plain processes give it."""
-        talk = http.client.HTTPConnection(HOST, self.port, timeout=60)
+        talk = http.client.HTTPConnection(HOST, self.port, timeout=ANSWER_WITHIN)
         try:
             talk.request(
                 "GET", path, headers=BROWSER | {name.replace("_", "-"): value for name, value in headers.items()}
