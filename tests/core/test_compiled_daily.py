@@ -15,12 +15,15 @@ from council.models import Cluster, Section
 from persian.jalali import today
 
 DAY = dt.date(2030, 6, 1)
+REPORTS = [(ProgressEntry,), (IndicatorReading,)]
 ARGUMENTS = {
+    "is_replaced": REPORTS,
+    "is_retracted": REPORTS,
     "obstacle_columns": [(DAY,)],
     "overdue_in": [(1, DAY)],
     "reading_columns": [(DAY,)],
     "role_permissions": [(1,)],
-    "unanswered_returns": [(ProgressEntry,), (IndicatorReading,)],
+    "unanswered_returns": REPORTS,
     "unreported_on": [(DAY,)],
 }
 
