@@ -3,10 +3,16 @@
 import pytest
 from django.urls import reverse
 
-from market.models import BuyerApplication
 from members.registries import personal_records
 from members.services.erasure import erase_producer
-from tests.accounts.test_shared_address import course_invitation, enquiry, idea, job_application, learner
+from tests.accounts.records_at_address import (
+    buyer_application,
+    course_invitation,
+    enquiry,
+    idea,
+    job_application,
+    learner,
+)
 from tests.members import build_firms
 from tests.support import build
 from tests.support.forms import submit_form
@@ -14,11 +20,6 @@ from tests.support.succession import EMAIL, Office, open_page
 from tests.trainings import build_trainings
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
-
-
-def buyer_application(office, name):
-    return BuyerApplication.objects.create(name=name, contact=EMAIL), "contact"
-
 
 RECORDS = [enquiry, idea, learner, course_invitation, job_application, buyer_application]
 

@@ -8,20 +8,27 @@ from django.utils import timezone
 from accounts.registries import address_changes
 from accounts.registries.personal_data import pseudonymise_user
 from accounts.services import describe_oneself
-from members.models import RegistrationDraft
 from notices.models import Follower
 from persian.direction import contact
 from persian.names import is_compatible_name
 from post.services import send_later
 from tests.accounts.addresses import change_email
-from tests.ideas import build_ideas
+from tests.accounts.records_at_address import (
+    course_invitation,
+    draft,
+    enquiry,
+    firm_contact,
+    idea,
+    job_application,
+    learner,
+    seat,
+)
 from tests.market import build_needs
-from tests.members import build_firms
 from tests.support import build
 from tests.support.account_steps import edit, sign_in_by_code
 from tests.support.succession import EMAIL, MOBILE, Office, answer
-from tests.trainings import build_jobs, build_trainings
-from trainings.models import Application, EnrolmentRequest
+from tests.trainings import build_trainings
+from trainings.models import Application
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 HOME = "reza@home.example"
@@ -37,42 +44,6 @@ def address_after_change(office, row, field):
     assert office.holder is None
     row.refresh_from_db()
     return getattr(row, field)
-
-
-def seat(office, name):
-    return build.seat(name, email=EMAIL), "email"
-
-
-def enquiry(office, name):
-    return office.firm.enquiries.create(name=name, contact=EMAIL, text="A question"), "contact"
-
-
-def draft(office, name):
-    payload = {"contacts": {"contact_person": [name]}}
-    return RegistrationDraft.objects.create(contact=EMAIL, confirmed_at=timezone.now(), payload=payload), "contact"
-
-
-def firm_contact(office, name):
-    firm = build_firms.firm(contact_person=name, contact_email=EMAIL)
-    build_firms.representative(firm, office.reza)
-    return firm, "contact_email"
-
-
-def idea(office, name):
-    return build_ideas.idea(name=name, contact=EMAIL), "contact"
-
-
-def learner(office, name):
-    return build_trainings.learner(name, email=EMAIL), "email"
-
-
-def course_invitation(office, name):
-    fields = {"course": build_trainings.course(), "firm": office.firm, "invited_by": office.clerk}
-    return EnrolmentRequest.objects.create(full_name=name, contact=EMAIL, **fields), "contact"
-
-
-def job_application(office, name):
-    return build_jobs.application(build_jobs.vacancy(office.firm), EMAIL, full_name=name), "contact"
 
 
 def test_this_file_covers_every_handler():
