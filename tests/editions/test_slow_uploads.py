@@ -24,7 +24,7 @@ def portal(request, tmp_path, media):
     made = LivePortal(tmp_path, processes=3, MEDIA_ROOT=str(media))
     if request.param == "waitress":
         made.arguments = WAITRESS
-        made.environment |= {"BIND": f"127.0.0.1:{made.port}", "WEB_THREADS": "8"}
+        made.environment |= {"BIND": f"127.0.0.1:{made.port}", "WEB_THREADS": "8", "DATABASE_POOL": "8"}
     build_editions.publish(build_editions.frozen())
     yield made.start()
     made.stop()
