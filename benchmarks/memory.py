@@ -57,7 +57,7 @@ def measure(command: str, year: ProgramYear) -> None:
 
 def wait_for_backup(portal: Server) -> None:
     while True:
-        time.sleep(1)
+        time.sleep(1)  # polling another process: there is nothing to wait on
         with suppress(OSError):  # a process ended while it was being read
             if not any(b"nightly" in Path(f"/proc/{pid}/cmdline").read_bytes() for pid in portal.processes()):
                 return
@@ -84,7 +84,7 @@ def report(portal: Server, what: str, work: Callable[[], None]) -> None:
         while not running.done():
             with suppress(OSError):  # a process ended while it was being read
                 peak = max(peak, portal.memory())
-            time.sleep(0.2)
+            time.sleep(0.2)  # the interval between samples
         running.result()
     print(f"{what}: at most {peak:.0f} MB, and {portal.memory():.0f} MB afterwards", flush=True)
 

@@ -53,4 +53,4 @@ def wait_until_ready(portal: Server) -> None:
     while portal.ask("/readyz")[0] != 200:
         if time.monotonic() > deadline:
             sys.exit("The portal did not become ready.")
-        time.sleep(1)
+        time.sleep(1)  # polling another process: there is nothing to wait on
