@@ -20,6 +20,7 @@ def threaded(django_db_setup, tmp_path_factory):
         import demo  # noqa: PLC0415  (it is a script beside the rooms, not one of them)
 
         patch.setenv("WEB_THREADS", str(demo.THREADS))
+        patch.setenv("DATABASE_POOL", str(demo.THREADS))
         portal = LivePortal(tmp_path_factory.mktemp("portal"), processes=1)
         yield portal.start()
     portal.stop()

@@ -306,6 +306,14 @@ def test_what_comes_next_can_be_copied_whatever_the_folder_is_called():
     assert shlex.split(last)[-2:] == ["load_cluster", "/srv/our cluster/cluster.toml"]
 
 
+def test_a_checkout_is_told_to_serve_with_a_database_connection_for_each_thread(monkeypatch):
+    monkeypatch.setattr(wizard, "IS_INSTALLED", False)
+
+    words = shlex.split(wizard.serving("http://localhost:8123"))
+
+    assert words[:3] == ["BIND=127.0.0.1:8123", "WEB_THREADS=8", "DATABASE_POOL=8"]
+
+
 def test_the_command_names_its_folder_to_a_shell_that_stands_elsewhere(tmp_path, monkeypatch):
     folder = tmp_path / "our cluster"
     folder.mkdir()

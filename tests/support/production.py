@@ -25,6 +25,7 @@ class ProductionPortal(LivePortal):
             "PORTAL_FOLDER": str(folder),
             "PAGE_CACHE_SECONDS": "0",
             "WEB_THREADS": "8",
+            "DATABASE_POOL": "8",
             "TEST_STATIC": "1",
             "GUNICORN_CMD_ARGS": f"--keyfile={key} --certfile={certificate}",
         }
