@@ -101,6 +101,22 @@ def test_queries_do_not_grow(year, staff):
     assert counts[1] <= counts[0]
 
 
+def test_queries_do_not_grow_with_budgets(year, staff):
+    counts = []
+    staff.get_all_permissions()
+    for _size in range(2):
+        for _plan in range(2):
+            plan = build.plan(year=year)
+            build.activity(plan)
+            build.approve(plan)
+            build.funding(plan, approved=1000, decision=plan.approved_by)
+        with CaptureQueriesContext(connection) as queries:
+            describe(read_draft(year, staff))
+        counts.append(len(queries))
+
+    assert counts[1] <= counts[0]
+
+
 def test_schedule_marks_and_shades_months(client, draft):
     build.activity(draft, title="Opening", profile="milestone", start=day(2, 1), finish=day(12, 30))
     build.activity(draft, title="Undated")
