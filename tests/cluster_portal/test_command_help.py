@@ -5,9 +5,9 @@ import subprocess
 import sys
 
 import pytest
+from django.conf import settings
 
 from cluster_portal.command_help import help_text
-from tests.test_architecture import ROOT
 
 RUN = "import sys; from cluster_portal.command import main; main(); sys.exit('django.core.management' in sys.modules)"
 
@@ -20,7 +20,7 @@ def test_help_does_not_start_django(tmp_path, word, is_set_up):
     environment = {name: value for name, value in os.environ.items() if name not in {"ENV_FILE", "SECRET_KEY"}}
     command = [sys.executable, "-c", RUN, "--folder", str(tmp_path), word]
 
-    done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, cwd=settings.BASE_DIR, env=environment, capture_output=True, text=True, check=False)
 
     assert done.stdout == f"{help_text()}\n"
     assert done.returncode == 0
