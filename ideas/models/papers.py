@@ -59,6 +59,11 @@ class IdeaDraft(ContactDraft):
         verbose_name = _("draft idea")
         verbose_name_plural = _("draft ideas")
 
+    @property
+    def contact_name(self) -> str:
+        """The submitter's name as typed so far. A firm's draft has none."""
+        return "".join(self.payload.get("name", [])[:1])
+
 
 class IdeaAttachmentQuerySet(models.QuerySet):
     def visible_to(self, user):

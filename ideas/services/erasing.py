@@ -9,7 +9,8 @@ from django.db.models import Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from accounts.registries.other_names import is_among
+from accounts.models import User
+from accounts.registries.other_names import NamedRecord, is_among
 from accounts.registries.personal_data import addresses_of, blank_letters, names_of
 from filing.services import record_change
 from ideas.models import Idea, IdeaDraft, removed_contact
@@ -17,7 +18,7 @@ from ideas.services.drafts import delete_attachments, delete_drafts
 from ideas.services.states import lock_idea
 from members.registries.personal_records import PersonalRecord, Producer, by_contact, describe
 from persian.digits import localised
-from post.models import Message
+from post.models import Message, reference_to
 
 
 @transaction.atomic
@@ -29,7 +30,7 @@ def erase_submitter(*, idea, by):
     idea = lock_idea(idea)
     if idea.is_removed:
         return idea
-    delete_drafts(IdeaDraft.objects.filter(contact=idea.contact).exclude(contact=""))
+    delete_own_drafts({idea.contact} - {""}, [submitter_name(idea)], idea.user_id)
     delete_attachments(idea.attachments.all())
     if not idea.firm_id:
         with translation.override(settings.LANGUAGE_CODE):
@@ -47,11 +48,21 @@ def erase_person(user):
     addresses.
     """
     addresses = addresses_of(user)
-    delete_drafts(IdeaDraft.objects.filter(Q(user=user) | Q(contact__in=addresses), sent_at=None))
+    delete_drafts(IdeaDraft.objects.filter(user=user, sent_at=None))
+    delete_own_drafts(addresses, names_of(user), user.pk)
     for idea in Idea.objects.filter(Q(user=user) | Q(contact__in=addresses)).order_by("pk"):
         is_own = idea.user_id == user.pk or is_among(submitter_name(idea), names_of(user))
         if is_own:
             erase_submitter(idea=idea, by=None)
+
+
+def delete_own_drafts(addresses: Collection[str], names: Collection[str], user_id: int | None) -> None:
+    """Those at the addresses that were begun in this account, or bear one of the names or none."""
+    drafts = IdeaDraft.objects.filter(contact__in=addresses)
+    own = [
+        draft.pk for draft in drafts if (user_id and draft.user_id == user_id) or is_among(draft.contact_name, names)
+    ]
+    delete_drafts(drafts.filter(pk__in=own))
 
 
 def submitter_name(idea: Idea) -> str:
@@ -59,10 +70,13 @@ def submitter_name(idea: Idea) -> str:
     return "" if idea.firm_id else idea.name
 
 
-def names_at(addresses: Collection[str]) -> Iterator[str]:
-    """Those on an account's own ideas are left out, because its erasure takes them under any name."""
-    ideas = Idea.objects.filter(contact__in=addresses).exclude(user__email__in=addresses)
-    return map(submitter_name, ideas.exclude(user__mobile__in=addresses))
+def names_at(addresses: Collection[str], user: User | None) -> Iterator[NamedRecord]:
+    """The account's own ideas and drafts are left out, because its erasure takes them under any name."""
+    at_addresses = Q(contact__in=addresses) & (~Q(user=user) if user else Q())
+    for idea in Idea.objects.filter(at_addresses):
+        yield NamedRecord(submitter_name(idea), Q(about=reference_to(idea)))
+    for draft in IdeaDraft.objects.filter(at_addresses):
+        yield NamedRecord(draft.contact_name)
 
 
 def addresses_of_ideas(user):

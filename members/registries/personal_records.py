@@ -116,7 +116,7 @@ def by_contact(
 ) -> Iterator[PersonalRecord]:
     """The rows whose ``contact`` is one of the producer's. ``delete`` gets each as a queryset."""
     for row in rows.filter(contact__in=producer.addresses).order_by("pk"):
-        name = getattr(row, "full_name", "") or getattr(row, "name", "")
+        name = getattr(row, "full_name", "") or getattr(row, "name", "") or getattr(row, "contact_name", "")
         erase = partial(delete, rows.filter(pk=row.pk))
         yield PersonalRecord(row, describe(name, row.contact), producer.is_verified(name, row.contact), erase)
 

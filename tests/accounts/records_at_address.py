@@ -2,6 +2,7 @@
 
 from django.utils import timezone
 
+from ideas.models import IdeaDraft
 from market.models import BuyerApplication
 from members.models import RegistrationDraft
 from tests.ideas import build_ideas
@@ -10,6 +11,7 @@ from tests.support import build
 from tests.support.succession import EMAIL
 from tests.trainings import build_jobs, build_trainings
 from trainings.models import EnrolmentRequest
+from trainings.services.learners import learner_of
 
 
 def seat(office, name):
@@ -33,6 +35,17 @@ def firm_contact(office, name):
 
 def idea(office, name):
     return build_ideas.idea(name=name, contact=EMAIL), "contact"
+
+
+def idea_draft(office, name):
+    return IdeaDraft.objects.create(contact=EMAIL, confirmed_at=timezone.now(), payload={"name": [name]}), "contact"
+
+
+def linked_learner(office, name):
+    """Enrolling at an address links the learner to the account that has it."""
+    row = learner_of(full_name=name, contact=EMAIL)
+    assert row.user == office.reza
+    return row, "email"
 
 
 def learner(office, name):

@@ -69,7 +69,7 @@ def test_a_removed_person_is_nowhere_under_any_address_they_had(client, administ
     known = [one.removeprefix("+98") for one in HAD]
     assert any(one in text for _table, text in everything_written() for one in known)
 
-    pseudonymise_user(user=person, by=administrator)
+    pseudonymise_user(user=person, by=administrator, aliases=["مهتاب"])
 
     assert [found for found in everything_written() if any(one in found[1] for one in known)] == []
     assert set(Message.objects.filter(key__startswith="letter").values_list("subject", "body")) == {("", "")}

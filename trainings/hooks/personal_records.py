@@ -20,7 +20,8 @@ def producer_records(producer: Producer) -> Iterator[PersonalRecord]:
         if learner.is_removed:
             continue
         is_verified = producer.is_verified(learner.full_name, learner.email, learner.mobile)
-        is_own = learner.user in producer.accounts if learner.user_id else is_verified
+        is_of_account = learner.user in producer.accounts and producer.is_named(learner.full_name)
+        is_own = is_of_account if learner.user_id else is_verified
         is_linked = is_own or (learner in sent and producer.is_named(learner.full_name))
         erase = partial(erase_learner, learner=learner, by=producer.by)
         yield PersonalRecord(learner, describe(learner, learner.email, learner.mobile), is_linked, erase)

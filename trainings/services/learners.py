@@ -10,7 +10,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from accounts.models import canonical, canonical_address
-from accounts.registries.other_names import differing, is_among, under_names
+from accounts.registries.other_names import NamedRecord, differing, is_among, under_names
 from accounts.registries.personal_data import addresses_of, blank_letters, forget_letters, forget_log, names_of
 from accounts.services import confirmed_addresses
 from filing.services import record_change
@@ -31,6 +31,7 @@ from trainings.models import (
 )
 from trainings.models.learner import removed_address
 from trainings.notifications.addresses import learner_key
+from trainings.notifications.jobs import letters_of
 from trainings.notifications.places import certificate_key
 from trainings.services.applications import erase_applications
 from trainings.services.bundles import remove_bundles
@@ -156,7 +157,7 @@ def erase_learner(*, learner, by, aliases=()):
     erase_applications(addresses_of, names)
     courses = learner.enrolments.values_list("course_id", flat=True)
     take_back(ExportJob.objects.filter(kind=PEOPLE, query__in=[str(course) for course in courses]))
-    forget_letters(addresses_of, learner.email)
+    forget_letters(addresses_of, names, learner.email)
     blank_letters(letters_about(learner))
     forget_log(learner, learner.full_name)
     record_change(learner, by=by, old="person", new="number")
@@ -167,9 +168,12 @@ def erase_requests(addresses, names):
 
 
 def applicants_at(addresses):
-    """The names on the open requests for a place and the job applications from these addresses."""
-    for rows in (EnrolmentRequest.objects.filter(enrolment=None), Application.objects.all()):
-        yield from rows.filter(contact__in=addresses).values_list("full_name", flat=True)
+    """The open requests for a place and the job applications from these addresses."""
+    for request in EnrolmentRequest.objects.filter(contact__in=addresses, enrolment=None):
+        yield NamedRecord(request.full_name, Q(about=reference_to(request)))
+    for application in Application.objects.filter(contact__in=addresses):
+        about = Q(about=reference_to(application)) | Q(key__startswith=letters_of(application))
+        yield NamedRecord(application.full_name, about)
 
 
 def other_names_of(learner):
@@ -178,10 +182,11 @@ def other_names_of(learner):
     return differing(learner.full_name, applicants_at(addresses))
 
 
-def names_at(addresses):
-    """The same as ``applicants_at``, and the learners without an account."""
+def names_at(addresses, user):
+    """The same as ``applicants_at``, the learners without an account, and the one that is linked to this account."""
     yield from applicants_at(addresses)
-    yield from Learner.objects.filter(at_addresses(addresses)).values_list("full_name", flat=True)
+    for learner in own_learners(user) if user else Learner.objects.filter(at_addresses(addresses)):
+        yield NamedRecord(learner.full_name, Q(pk__in=letters_about(learner)))
 
 
 def at_addresses(addresses):
@@ -224,11 +229,13 @@ def erase_person(user):
     addresses.
     """
     names = names_of(user)
-    learners = [row for row in own_learners(user) if row.user_id or is_among(row.full_name, names)]
+    learners = [row for row in own_learners(user) if is_among(row.full_name, names)]
     erase_requests(addresses_of(user), names)
     lock_places(learners)
     for learner in learners:
         erase_learner(learner=learner, by=None, aliases=names)
+    # Enrolling at an office's address links a colleague's learner to the account that has it.
+    Learner.objects.filter(user=user).update(user=None)
 
 
 def addresses_as_learner(user):
