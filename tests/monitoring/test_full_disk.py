@@ -55,8 +55,9 @@ def test_list_on_a_full_disk(download, monkeypatch):
     assert_disk_is_named(*download(LIST))
 
 
-def test_import_template_on_a_full_disk(download, monkeypatch):
-    sheet = BlankSheet("Progress", [BlankColumn("Activity")], [["Survey"]] * 300)
+@pytest.mark.parametrize("rows", [1, 300])  # lxml writes a short sheet only on closing it, and then hides the error
+def test_import_template_on_a_full_disk(download, monkeypatch, rows):
+    sheet = BlankSheet("Progress", [BlankColumn("Activity")], [["Survey"]] * rows)
     monkeypatch.setattr("actionplans.admin.importing.progress.views.monthly_sheet", lambda _date: sheet)
     monkeypatch.setattr("openpyxl.worksheet._writer.xmlfile", lambda _name: etree.xmlfile(str(FULL)))
 
