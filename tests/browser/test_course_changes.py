@@ -4,6 +4,7 @@ import re
 
 import pytest
 from django.test import Client
+from playwright.sync_api import expect
 
 from post.models import Message
 from tests.members import build_firms
@@ -58,6 +59,6 @@ def test_staff_move_a_session_and_tell_those_enrolled(visit, facilitator, axe, n
 
     desk.page.click("button[value=tell]")
 
-    assert "۲ پیام در صف ارسال قرار گرفت." in desk.page.inner_text("body")
+    expect(desk.page.locator("body")).to_contain_text("۲ پیام در صف ارسال قرار گرفت.")
     assert desk.page.locator("button[value=tell]").count() == 0
     assert Message.objects.filter(key__contains="/changed/").count() == 2
