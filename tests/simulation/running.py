@@ -11,10 +11,12 @@ import hypothesis
 from hypothesis.stateful import run_state_machine_as_test
 
 from tests.simulation.machine import SimulationError, Statistics
+from tests.support.planner import plan_as_in_a_new_database
 
 
 def simulate(machine_class):
     """Gives the statistics. ``SIMULATE_MINUTES``, ``SIMULATE_SEED`` and ``SIMULATE_SHRINK_SECONDS`` steer a search."""
+    plan_as_in_a_new_database()
     statistics = Statistics()
     minutes = float(os.environ.get("SIMULATE_MINUTES") or 0)
     try:
