@@ -11,7 +11,7 @@ def plan_as_in_a_new_database():
     """Call it at the start of the test's transaction.
 
     A vacuum cannot see the transaction's rows, and records that the pages are empty. The planner then expects one row
-    from every table, and a query over a hundred rows takes a minute. So the pages of earlier tests are released first,
+    from every table, and a small query can take 20 seconds. So the pages of earlier tests are released first,
     and the locks of ANALYZE keep further vacuums away.
     """
     if connection.vendor != "postgresql":
