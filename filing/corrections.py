@@ -19,6 +19,7 @@ from filing.models import ValueCorrection
 from filing.services import record_change
 from persian.digits import localised
 from persian.jalali import format_day
+from persian.private_numbers import stored_text
 from persian.text import normalise
 
 CORRECTED = "corrected"
@@ -100,7 +101,7 @@ def write(row: Any, name: str, value: Any, reason: str, by: RequestUser) -> Valu
         object_key=str(row.key),
         row_id=row.pk,
         field=name,
-        former=as_text(getattr(row, name)),
+        former=as_text(stored_text(getattr(row, name))),  # the database compares it with the column
         value=as_text(value),
         reason=normalise(reason),
         by_id=by.pk if by else None,
@@ -137,7 +138,7 @@ def shown(correction: ValueCorrection, *, is_part: bool = False) -> Shown:
         }  # fmt: skip
     return Shown(
         what=what,
-        former=value_in_words(correction.model, correction.field, correction.former),
+        former=value_in_words(correction.model, correction.field, correction.public_former),
         day=format_day(correction.at),
         reason=correction.reason,
     )

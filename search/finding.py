@@ -39,7 +39,7 @@ from search.firms import RANKS, count_firms, firm_words, firms_with_some, search
 from search.indexing import digest_of
 from search.models import Kind, PortalPage, SearchEntry
 from search.numbers import find_numbered
-from search.rows import keys_of
+from search.rows import keys_of, public_data
 from search.sources import SOURCES
 from search.words import NEWEST, list_spellings, loosened, without, without_question_words, words_of
 from search.years import split_year
@@ -120,7 +120,8 @@ def read(answer, kind, page):
     live = {pk: (data, digest) for pk, data, digest in rows}
     for pk, name, amount, rank in found:
         answer.counts.setdefault(name, amount)
-        data, digest = live[pk]
+        stored, digest = live[pk]
+        data = public_data(name, stored)
         if data is not None and (digest_of(data, name) == digest or still_holds(name, data, answer)):
             answer.rows.setdefault(name, []).append(data)
             answer.ranks.setdefault(name, rank)

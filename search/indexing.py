@@ -14,7 +14,7 @@ from django.db.models import Exists, OuterRef
 from post.tasks.failed_jobs import do_each, do_together
 from search.models import Kind, SearchEntry
 from search.pages import refresh_pages
-from search.rows import keys_of, more_of, titles_of
+from search.rows import keys_of, more_of, public_data, titles_of
 from search.sources import MOVING, SOURCES
 
 BATCH = 500
@@ -37,7 +37,8 @@ def refresh_kind(kind, source, *, read_all: bool = False):
     if kind in MOVING and not read_all:
         rows = rows.filter(~Exists(entries.filter(row=OuterRef("pk"))) | MOVING[kind]())
     known, changed = dict(entries.values_list("row", "digest")), []
-    for row, data in rows.values_list("pk", "data"):
+    for row, stored in rows.values_list("pk", "data"):
+        data = public_data(kind, stored)
         digest = digest_of(data, kind)
         if known.get(row) != digest:
             changed.append((kind, row, data, digest))

@@ -9,7 +9,7 @@ from actionplans.models.plan import TITLE_LENGTH, WEIGHT, ActionPlan, Activity
 from core.db.constraints import always, once
 from council.models import Decision
 from filing.append_only import AppendOnlyQuerySet
-from persian.fields import NormalisedCharField, NormalisedTextField, required_link
+from persian.fields import NormalisedCharField, NormalisedTextField, QuotingJSONField, required_link
 from persian.pairs import in_language
 
 
@@ -73,7 +73,7 @@ class BaselineWords(models.Model):
     objective = NormalisedTextField(_("objective"), blank=True)
     objective_en = NormalisedTextField(_("objective in English"), blank=True)
     # The institution's key and names, or {} for a plan without one. NULL: the baseline is older than this column.
-    lead = models.JSONField(_("lead institution"), null=True, blank=True)
+    lead = QuotingJSONField(_("lead institution"), null=True, blank=True)
 
     objects = HoldingRows()
     ever = AppendOnlyQuerySet.as_manager()

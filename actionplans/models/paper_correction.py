@@ -10,7 +10,7 @@ from core.db.constraints import always
 from core.governance import gettext_lazy as _
 from council.models import Decision, ProgramYear
 from filing.models import StoredFile
-from persian.fields import NormalisedTextField, optional_link, required_link, user_link
+from persian.fields import NormalisedTextField, QuotingJSONField, optional_link, required_link, user_link
 
 
 class PaperCorrectionQuerySet(models.QuerySet):
@@ -52,9 +52,9 @@ class PaperCorrection(models.Model):
     original = required_link(Decision, _("paper minutes"), related_name="paper_corrections")
     kind = models.CharField(_("type"), max_length=6, choices=Kind.choices)
     plan = optional_link(ActionPlan, _("action plan"), related_name="paper_corrections", on_delete=models.SET_NULL)
-    payload = models.JSONField(default=dict, blank=True, editable=False)
+    payload = QuotingJSONField(default=dict, blank=True, editable=False)
     weights = models.JSONField(default=dict, blank=True, editable=False)
-    changes = models.JSONField(default=list, blank=True, editable=False)
+    changes = QuotingJSONField(default=list, blank=True, editable=False)
     reason = NormalisedTextField(_("reason"))
     scan = optional_link(StoredFile, _("scan of the signed minutes"), related_name="+")
     state = models.CharField(_("status"), max_length=9, choices=State.choices, default=State.PENDING)

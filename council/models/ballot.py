@@ -16,7 +16,7 @@ from core.db.constraints import always, once
 from council.models.decision import Decision
 from council.models.institution import Seat
 from council.models.voting import Vote
-from persian.fields import NormalisedCharField, optional_link, part_of, required_link, user_link
+from persian.fields import NormalisedCharField, QuotingJSONField, optional_link, part_of, required_link, user_link
 from persian.jalali import format_day, today
 from post.models import Message
 
@@ -120,7 +120,7 @@ class Ballot(models.Model):
     last_day = models.DateField(_("voting deadline"))
     rejected_on = models.DateField(_("rejected on"), null=True, blank=True, editable=False)
     sent_by = user_link(_("sent by"), null=True, editable=False)
-    subject = models.JSONField(_("linked items"), null=True, blank=True, editable=False)
+    subject = QuotingJSONField(_("linked items"), null=True, blank=True, editable=False)
 
     objects = BallotQuerySet.as_manager()
 

@@ -11,6 +11,7 @@ from council.models.institution import Seat
 from council.models.meeting import AgendaItem, Remark
 from persian.fields import NormalisedTextField, optional_link, part_of, required_link
 from persian.pairs import shown
+from persian.private_numbers import mask_private_numbers
 
 
 class CommentQuerySet(models.QuerySet["Comment"]):
@@ -77,8 +78,8 @@ class Comment(models.Model):
 
     @property
     def minutes_text(self) -> str:
-        """The minutes are in Persian."""
-        return f"{self.topic_name} – {self.text}" if self.topic else self.text
+        """The minutes are in Persian, and public."""
+        return mask_private_numbers(f"{self.topic_name} – {self.text}" if self.topic else self.text)
 
     def set_topic(self, topic: tuple[str, str, str] | None) -> None:
         self.topic, self.topic_name, self.topic_name_en = topic or ("", "", "")

@@ -8,6 +8,7 @@ from accounts.models import User
 from council.domain.comments import with_current_topics
 from council.models import Comment, Remark
 from council.services.locks import hold_meeting, raise_version, require_open
+from persian.private_numbers import mask_private_numbers
 from persian.text import normalise
 
 
@@ -47,6 +48,7 @@ def add_to_minutes(comment: Comment) -> Remark:
             comment.joined_bare_remark = not earlier.text or earlier.comments.filter(joined_bare_remark=True).exists()
         remark = earlier or Remark(agenda_item=comment.agenda_item, institution=institution)
         remark.text = f"{remark.text}\n{comment.minutes_text}".strip()
+    remark.text = mask_private_numbers(remark.text)  # joining lines can put a label beside a number
     remark.full_clean()
     remark.save()
     comment.remark = remark
@@ -59,7 +61,7 @@ def add_to_minutes(comment: Comment) -> Remark:
 def remove_from_minutes(comment: Comment) -> bool:
     """Take the comment's lines out of its remark. False if the secretary has reworded them: those she edits herself."""
     remark = comment.remark
-    words = normalise(comment.minutes_text, one_line=remark.institution_id is None)
+    words = mask_private_numbers(normalise(comment.minutes_text, one_line=remark.institution_id is None))
     before, found, after = f"\n{remark.text}\n".rpartition(f"\n{words}\n")
     if not found:
         return False

@@ -5,6 +5,7 @@ from typing import Any
 
 from council.models import Decision, DecisionWords
 from council.models.words import key_of
+from persian.private_numbers import MASK
 
 AT_A_TIME = 500
 
@@ -27,3 +28,9 @@ def keep_missing() -> int:
     found = list(missing.order_by("pk")[: 20 * AT_A_TIME])
     keep_words(found)
     return len(found)
+
+
+def drop_private_numbers() -> None:
+    """An earlier release indexed them, so the register's search would give one away digit by digit."""
+    adopted = Decision.objects.filter(state=Decision.State.ADOPTED).only("number", "text", "text_en")
+    keep_words(one for one in adopted.iterator() if MASK in one.text + one.text_en)

@@ -15,7 +15,10 @@ from django.utils.translation import gettext as _
 
 from filing.content import pieces
 from filing.hidden_rows import blanked_columns, exclude_sealed, readable_by
+from persian.fields import QuotingJSONField
 from persian.jalali import format_day
+from persian.private_numbers import replace_texts, stored_text
+from persian.public_texts import number_free_columns
 from post import kinds
 
 # Counters of guesses, days of visits, keys of forms, short addresses: worth nothing to whoever takes over.
@@ -137,8 +140,11 @@ def table_lines(model, user, count):
     blanks = blanked_columns(QuerySet(model))
     permission, restricted = RESTRICTED.get(model._meta.label, ("", ()))
     emptied = dict.fromkeys(restricted, "") if restricted and not user.has_perm(permission) else {}
+    quoting = [field.name for field in model._meta.fields if isinstance(field, QuotingJSONField)]
+    masked = {*number_free_columns(model), *quoting}.intersection(names)
     piece = []
     for row in rows_of(model, user).values(*names).iterator(chunk_size=AT_A_TIME):
+        row.update({name: replace_texts(row[name], stored_text) for name in masked})
         row.update({name: "" for name, keys in blanks.items() if row[model._meta.pk.attname] in keys})
         piece.append(json.dumps(row | emptied, cls=ExactEncoder, ensure_ascii=False))
         if len(piece) == AT_A_TIME:

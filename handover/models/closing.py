@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from core.db.constraints import always, once
 from council.models import Decision
-from persian.fields import NormalisedTextField, user_link
+from persian.fields import NormalisedTextField, QuotingJSONField, user_link
 
 
 class HandoverClosingQuerySet(models.QuerySet):
@@ -35,7 +35,7 @@ class HandoverClosing(models.Model):
     )
     state = models.CharField(_("status"), max_length=8, choices=State.choices, default=State.PROPOSED, editable=False)
     exception = NormalisedTextField(_("exception stated in the decision"), max_length=2000, blank=True)
-    snapshot = models.JSONField(default=dict, blank=True, editable=False)
+    snapshot = QuotingJSONField(default=dict, blank=True, editable=False)
     closed_on = models.DateField(_("handed over on"), null=True, blank=True, editable=False)
     proposed_by = user_link(_("proposed by"), editable=False)
     proposed_at = models.DateTimeField(_("proposed at"), default=timezone.now, editable=False)

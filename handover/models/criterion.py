@@ -17,7 +17,7 @@ from council.models import Decision
 from council.models.cluster import in_language
 from council.registries import subjects
 from filing.append_only import AppendOnlyQuerySet
-from filing.captions import get_public_caption
+from filing.captions import get_public_caption, refuse_new_number_in_caption
 from filing.models import StoredFile
 from persian.fields import NormalisedCharField, NormalisedTextField, optional_link, required_link, user_link
 from persian.jalali import format_day, today
@@ -203,6 +203,10 @@ class AssessmentEvidence(models.Model):
         return self.caption
 
     public_caption = property(get_public_caption)
+
+    def clean(self):
+        if self.file_id:
+            refuse_new_number_in_caption(self)
 
     @property
     def key(self):

@@ -14,6 +14,7 @@ from django.db.models.functions import Cast
 from psycopg import sql
 
 from ops.backups import BackupError
+from persian.public_texts import is_number_free
 
 Target = psycopg.Connection[tuple[Any, ...]]
 CHUNK = 2000
@@ -82,8 +83,13 @@ def is_json(field: Any) -> bool:
 
 
 def source_rows(model: type[models.Model]) -> Iterator[tuple[Any, ...]]:
-    """JSON is read as text, which tells its null from SQL's."""
-    values = [Cast(field.attname, models.TextField()) if is_json(field) else field.attname for field in columns(model)]
+    """Read as plain text, JSON tells its null from SQL's, and a public text keeps its private numbers."""
+    values = [
+        Cast(field.attname, models.TextField())
+        if is_json(field) or is_number_free(model, field.name)
+        else field.attname
+        for field in columns(model)
+    ]
     return models.QuerySet(model).order_by().values_list(*values).iterator(CHUNK)
 
 

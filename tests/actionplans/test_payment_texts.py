@@ -17,7 +17,7 @@ from tests.support.static_copy import make_copy
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english")]
 IMPORT = "/en/admin/actionplans/payment/import/"
-SECRET = "09161234567"
+SECRET = "Karimzadeh"
 WHY = "Personal details"
 HISTORY = "/progress/1403/plans/1/history/"
 PUBLIC = [HISTORY, f"/en{HISTORY}", "/api/v1/payments", "/api/v1/payments/1403/1/1/1", "/open-data/payments.csv"]

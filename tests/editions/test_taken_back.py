@@ -17,6 +17,7 @@ from editions.services.verifying.histories import history_faults, report_faults
 from tests.editions import build_editions
 from tests.reports.build_year import evidence
 from tests.support import build
+from tests.support.private_numbers import numbers_allowed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cheap_files")]
 WORDS = "Zqwords of Reza"
@@ -120,7 +121,8 @@ def test_replaced_words_are_left_out(made):
 
 def test_stored_number_is_masked(made):
     text = f"Call {PHONE}"
-    entry = build.entry(made.waiting.activity, 11, narrative=text, returned=text)
+    with numbers_allowed():
+        entry = build.entry(made.waiting.activity, 11, narrative=text, returned=text)
     evidence(entry, made.facilitator, caption=text, sha256="b" * 64)
     draft = build_editions.draft(made)
     draft.notes.update(reason=text)

@@ -6,6 +6,7 @@ from council.domain.minutes.canonical import FORMAT, digest, in_nfc, minutes_doc
 from council.domain.minutes.corrected import slips_of, with_corrections
 from council.models import Meeting, Minutes, Seat
 from filing.models import StateChange
+from persian.private_numbers import agree
 
 SETTLED = (Meeting.State.CONFIRMED, Meeting.State.PUBLISHED)
 # What goes on living after the minutes: how far an action item is, what an institution is called today; the quorum is
@@ -63,7 +64,7 @@ def differences(frozen, live, at=""):
             yield f"{at}: {len(frozen)} were confirmed, {len(live)} are there"
         for place, pair in enumerate(zip(frozen, live, strict=False), 1):
             yield from differences(*pair, f"{at}[{place}]")
-    elif frozen != live:
+    elif not agree(frozen, live):
         yield (f"{at}: finalised as {words(frozen)}, now {words(live)}")
 
 

@@ -28,7 +28,7 @@ def with_corrections(document: dict[str, Any], slips: list[ValueCorrection]) -> 
     facts: dict[str, dict[str, Any]] = {"": {}}
     for slip in slips:
         key = "" if slip.model == Meeting._meta.label_lower else slip.object_key
-        value = slip.value[:5] if slip.field in CLOCKS else slip.value
+        value = slip.value[:5] if slip.field in CLOCKS else slip.public_value
         facts.setdefault(key, {})[slip.field] = value
     meeting = document["meeting"] | {name: value for name, value in facts[""].items() if name in OWN}
     meeting = {name: value for name, value in meeting.items() if value or name not in SELDOM_SAID}

@@ -16,6 +16,7 @@ from council.models import AgendaItem, Ballot, Decision, Invitation
 from council.registries import effects
 from council.registries.subjects.values import LANGUAGES, Item, ShownDifference, Stored
 from persian.numbers import DASH
+from persian.private_numbers import mask_within
 
 Snapshot = list[Stored]
 Describe = Callable[[Decision], Iterable[Item]]
@@ -74,9 +75,9 @@ def registered() -> dict[str, Subject]:
 
 
 def snapshot(decision: Decision) -> Snapshot:
-    """Everything the proposal acts on right now, as JSON."""
+    """Everything the proposal acts on right now, as JSON. The minutes quote it, so private numbers are masked."""
     return [
-        item.stored(f"{name}:")
+        mask_within(item.stored(f"{name}:"))
         for name, subject in registered().items()
         if subject.describe
         for item in subject.describe(decision)

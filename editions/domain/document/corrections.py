@@ -38,8 +38,8 @@ def slip_row(row: ValueCorrection) -> dict[str, Any]:
         "kind": KINDS[row.model],
         "subject": row.object_key,
         "field": row.field,
-        "former": row.former,
-        "value": row.value,
+        "former": row.public_former,
+        "value": row.public_value,
         "on": day(timezone.localdate(row.at)),
         "reason": row.reason,
     }

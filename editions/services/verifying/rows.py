@@ -11,6 +11,7 @@ from editions.domain.sums import sha256_of
 from editions.models import YearEdition
 from filing.models import Seal, StateChange
 from filing.services import line_hash, seal_root
+from persian.private_numbers import agree
 
 State = YearEdition.State
 SAID_ONCE = (State.FROZEN, State.PUBLISHED, State.SUPERSEDED)
@@ -60,7 +61,7 @@ def column_faults(edition, document):
         ("kind of chain", SAMPLE if edition.is_sample else FACTS, chain["kind"]),
     ]
     for name, now, then in pairs:
-        if now != then:
+        if not agree(now, then):
             yield f"{name}: the row says {now!r}, its document says {then!r}"
 
 
