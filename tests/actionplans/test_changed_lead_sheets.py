@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 from actionplans import services
+from actionplans.domain.progress.obstacles import ENDED
 from actionplans.models import IndicatorReading, ProgressEntry
 from actionplans.services import returns
 from tests.actionplans.lead_files import HEAD_ROW, as_file, build_year, collect, download, fill
@@ -198,11 +199,49 @@ def test_old_reference_asks_nothing(clerk, sheet, plan, supervisor):
     entry = build.entry(survey, 30, as_of=MORDAD)
     services.verify_entry(entry=entry, by=supervisor, percent=25, reason="Seen")
     reading = build.reading(plan.indicators.get(title="Buyers"), 12.5, as_of=MORDAD)
-    book = sheet(Fair=[35])
+    book = sheet(Fair=[35], Buyers=[14])
     build.entry(survey, 40, as_of=MORDAD)
     returns.withdraw_report(row=reading, reason="Mistyped", by=clerk.user)
     assert book["Progress"].cell(HEAD_ROW + 1, LAST_REPORTED["Progress"]).value == 25
     assert not questions(send(clerk, book))
+
+
+@pytest.fixture
+def cut(plan, supervisor):
+    """The survey was reported at 60, and verified at 40."""
+    entry = build.entry(plan.activities.get(title="Survey"), 60, as_of=MORDAD)
+    services.verify_entry(entry=entry, by=supervisor, percent=40, reason="Seen")
+
+
+def test_typed_over_with_an_earlier_figure(clerk, sheet, cut):
+    book = sheet()
+    type_over(book, "Progress", 60)
+    asking = send(clerk, book)
+    assert "has 60 under “Last reported (for reference)”, which no longer counts" in asking.text
+    confirm(choose(asking, "yes"))
+    assert reports() == [(60,)]
+
+
+def test_todays_reference_asks_nothing(clerk, sheet, cut):
+    assert not questions(send(clerk, sheet(Fair=[35])))
+
+
+def test_higher_reference_beside_a_new_figure(clerk, sheet, cut):
+    book = sheet(Survey=[70])
+    type_over(book, "Progress", 60)
+    assert not questions(send(clerk, book))
+
+
+@pytest.mark.parametrize(
+    ("direction", "typed", "is_asked"), [("up", 19, True), ("up", 9, False), ("down", 9, True), ("down", 19, False)]
+)
+def test_earlier_reading_is_asked_if_better(clerk, sheet, plan, direction, typed, is_asked):
+    plan.indicators.filter(title="Buyers").update(direction=direction)
+    for day, value in ((1, 9), (2, 19), (3, 12)):
+        build.reading(plan.indicators.get(title="Buyers"), value, as_of=MORDAD.replace(day=day))
+    book = sheet(Fair=[35])
+    type_over(book, "Indicators", typed)
+    assert bool(questions(send(clerk, book))) == is_asked
 
 
 def test_reference_cells_have_a_prompt_and_no_protection(sheet):
@@ -218,7 +257,7 @@ def test_reference_cells_have_a_prompt_and_no_protection(sheet):
 def test_only_an_empty_cell_inherits(clerk, sheet, cell, is_kept):
     confirm(send(clerk, sheet(Survey=[50, WORK, OBSTACLE], Buyers=[12, "From the list"])))
     confirm(send(clerk, sheet(Survey=[55, None, cell], Buyers=[13, cell])))
-    assert reports("narrative", "obstacle") == [(55, WORK, OBSTACLE if is_kept else "")]
+    assert reports("narrative", "obstacle") == [(55, WORK, OBSTACLE if is_kept else ENDED)]
     assert readings("note") == [(13, "From the list" if is_kept else "")]
 
 
@@ -227,7 +266,7 @@ def test_none_beside_the_same_figure_is_offered(clerk, sheet):
     preview = send(clerk, sheet(Survey=[50, None, "ندارد"], Buyers=[12, "ندارد"]))
     assert "The file says that there is none." in preview.text
     confirm(preview, tick_all(preview))
-    assert (reports("narrative", "obstacle"), readings("note")) == ([(50, WORK, "")], [(12, "")])
+    assert (reports("narrative", "obstacle"), readings("note")) == ([(50, WORK, ENDED)], [(12, "")])
 
 
 # A late sheet ------------------------------------------------------------------------------------------------------

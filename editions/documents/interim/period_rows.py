@@ -16,7 +16,7 @@ from editions.domain.told import activity_shortfall, date_of, late_plans, readin
 
 @dataclass(frozen=True)
 class Delay:
-    """A late activity, with the newest report that names its obstacle or a corrective action."""
+    """A late activity, with the obstacle and the corrective action that hold for it."""
 
     plan: Document
     activity: Document

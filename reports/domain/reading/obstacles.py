@@ -5,17 +5,11 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Any
 
-from django.db.models import JSONField, OuterRef, QuerySet, Subquery
-from django.db.models.functions import JSONObject
-
 from actionplans.domain.progress.delay_causes import Cause, points_short, rank_causes
 from actionplans.domain.progress.figures import PlanProgress
+from actionplans.domain.progress.obstacles import Report, join_reasons, read_standing
 from actionplans.models import Activity, ProgressEntry
-from core.db.subqueries import annotations_compiled_daily
 from filing.withholding import Withheld
-
-Report = dict[str, Any]
-FIELDS = ("pk", "activity", "as_of", "obstacle", "obstacle_en", "corrective_action", "corrective_action_en")
 
 
 def public_obstacles(
@@ -23,7 +17,12 @@ def public_obstacles(
 ) -> dict[int, list[Report]]:
     """``read_obstacles`` with a notice in place of what is withheld."""
     found = read_obstacles(plans, day)
-    (withheld or Withheld()).mask_values(ProgressEntry, chain(*found.values()))
+    withheld = withheld or Withheld()
+    for report in withheld.mask_values(ProgressEntry, chain(*found.values())):
+        if action := report["action_report"]:  # it may be another report, which is withheld on its own
+            withheld.mask_values(ProgressEntry, [action])
+            report["corrective_action"] = action["corrective_action"]
+            report["corrective_action_en"] = action["corrective_action_en"]
     return found
 
 
@@ -31,37 +30,26 @@ def read_obstacles(plans: Sequence[PlanProgress], day: dt.date) -> dict[int, lis
     """By the id of each plan that has any, the largest shortfall first. One query, and none without a plan."""
     if not plans:
         return {}
-    newest = newest_obstacles([row.plan.pk for row in plans], day)
-    ranked = {row.plan.pk: rank_causes(list_causes(row, newest)) for row in plans}
+    standing = read_standing(Activity.objects.filter(plan__in=[row.plan.pk for row in plans]), day)
+    ranked = {row.plan.pk: rank_causes(list_causes(row, standing)) for row in plans}
     return {plan: reports for plan, reports in ranked.items() if reports}
 
 
-def list_causes(progress: PlanProgress, newest: dict[Any, Report]) -> Iterator[Cause]:
-    """Each report gets its activity's titles, as the baseline in force has them."""
+def list_causes(progress: PlanProgress, standing: dict[Any, dict[str, Report]]) -> Iterator[Cause]:
+    """Each report gets its activity's titles, as the baseline in force has them, and the day of its newest report."""
     for row in progress.figures.activities if progress.figures else ():
         facts = row.facts
-        if report := newest.get(facts.activity):
+        if reasons := standing.get(facts.activity):
+            report = join_reasons(reasons)
             expected = row.measured.expected
             points = points_short(weight=facts.weight, expected=expected, verified=row.verified, latest=row.latest)
-            yield Cause(points, report["as_of"], report | {"title": facts.title, "title_en": facts.title_en})
+            newest_on = row.reported_entry.as_of if row.reported_entry else report["as_of"]
+            about = {"title": facts.title, "title_en": facts.title_en, "newest_on": newest_on}
+            yield Cause(points, report["as_of"], report | about)
 
 
-def newest_obstacles(plans: list[int], day: dt.date) -> dict[int, Report]:
-    """By activity, its newest counting report that names an obstacle or a corrective action."""
-    activities = Activity.objects.filter(plan__in=plans).order_by()
-    rows = activities.values_list(obstacle_columns(day)["report"], flat=True)
-    return {row["activity"]: row | {"as_of": dt.date.fromisoformat(row["as_of"])} for row in rows if row}
-
-
-@annotations_compiled_daily
-def obstacle_columns(day: dt.date) -> QuerySet[Any]:
-    """An activity's ``report``. An index ends there."""
-    telling = (
-        ProgressEntry.objects.counting()
-        .not_replaced()
-        .filter(activity=OuterRef("pk"), as_of__lte=day)
-        .exclude(obstacle="", corrective_action="")
-        .order_by("-as_of", "-pk")
-        .values(row=JSONObject(**{name: name for name in FIELDS}))
-    )
-    return Activity.objects.annotate(report=Subquery(telling[:1], output_field=JSONField()))
+def find_earlier_day(report: Report, name: str) -> dt.date | None:
+    """Return the day of the obstacle or the corrective action, if the activity has a newer report without it."""
+    source = report if name == "obstacle" else report["action_report"]
+    is_older = report[name] and source["as_of"] < report["newest_on"]
+    return source["as_of"] if is_older else None

@@ -4,6 +4,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
+from actionplans.domain.progress.obstacles import is_ended
 from actionplans.models import Verification
 from reports.domain.reading.plan_reading import REPORTS_SHOWN
 from reports.views.pages.plan.evidence import evidence_of
@@ -63,7 +64,13 @@ def notes(entry, previous, words):
         persian = readable(getattr(report, name), report.withheld) if report else ""
         return persian and words.text(persian, getattr(report, f"{name}_en", ""))
 
-    obstacle, action = text(entry, "obstacle"), text(entry, "corrective_action")
+    def news(name):
+        """Leads write “none” month after month, which is told once."""
+        ends_nothing = is_ended(getattr(entry, name)) and (not previous or is_ended(getattr(previous, name)))
+        return "" if ends_nothing else text(entry, name)
+
+    obstacle = news("obstacle")
+    action = news("corrective_action")
     repeated = ""
     if obstacle and obstacle == text(previous, "obstacle"):
         obstacle, repeated = "", _("Same obstacle as before")
