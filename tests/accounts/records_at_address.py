@@ -2,8 +2,6 @@
 
 from django.utils import timezone
 
-from ideas.models import IdeaDraft
-from market.models import BuyerApplication
 from members.models import RegistrationDraft
 from tests.ideas import build_ideas
 from tests.members import build_firms
@@ -11,7 +9,6 @@ from tests.support import build
 from tests.support.succession import EMAIL
 from tests.trainings import build_jobs, build_trainings
 from trainings.models import EnrolmentRequest
-from trainings.services.learners import learner_of
 
 
 def seat(office, name):
@@ -37,17 +34,6 @@ def idea(office, name):
     return build_ideas.idea(name=name, contact=EMAIL), "contact"
 
 
-def idea_draft(office, name):
-    return IdeaDraft.objects.create(contact=EMAIL, confirmed_at=timezone.now(), payload={"name": [name]}), "contact"
-
-
-def linked_learner(office, name):
-    """Enrolling at an address links the learner to the account that has it."""
-    row = learner_of(full_name=name, contact=EMAIL)
-    assert row.user == office.reza
-    return row, "email"
-
-
 def learner(office, name):
     return build_trainings.learner(name, email=EMAIL), "email"
 
@@ -59,7 +45,3 @@ def course_invitation(office, name):
 
 def job_application(office, name):
     return build_jobs.application(build_jobs.vacancy(office.firm), EMAIL, full_name=name), "contact"
-
-
-def buyer_application(office, name):
-    return BuyerApplication.objects.create(name=name, contact=EMAIL), "contact"

@@ -8,6 +8,7 @@ from post.models import Message
 from post.services import send_later
 from tests.accounts.test_proof import edit
 from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 
@@ -18,7 +19,9 @@ def queued(key, to, **more):
 
 def erase(client, administrator, person):
     client.force_login(administrator)
-    client.post(reverse("admin:accounts_user_pseudonymise", args=[person.pk]), {"name": person.full_name})
+    submit_form(
+        client, reverse("admin:accounts_user_pseudonymise", args=[person.pk]), {"name": person.full_name}
+    ).accepted()
 
 
 def test_what_a_person_wrote_or_was_sent_is_blanked_and_dropped_and_a_namesake_keeps_theirs(client, administrator):

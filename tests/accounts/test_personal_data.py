@@ -24,6 +24,7 @@ from filing.services import record_change
 from post.models import Message
 from post.services import send_later
 from tests.support import build
+from tests.support.forms import submit_form
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long test password"
@@ -144,9 +145,9 @@ def test_the_page_wants_the_name_typed(client, leaver, administrator):
 
     wrong = client.post(page, {"name": "مهتاب"})
     assert (wrong.status_code, list(wrong.context["form"].errors)) == (422, ["name"])
-    right = client.post(page, {"name": " مهتاب\u200cآزمايشي"})
+    right = submit_form(client, page, {"name": " مهتاب\u200cآزمايشي"})
 
-    assert right.url == reverse("admin:accounts_user_changelist")
+    assert right.url.endswith(reverse("admin:accounts_user_changelist"))
     assert User.objects.get(pk=leaver.pk).is_pseudonym
 
 

@@ -7,7 +7,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.registries.personal_data import erasers
+from accounts.registries.personal_data import pseudonymise_user
 from notices.domain.following_links import id_of, mine_token, stop_token
 from notices.models import Follow, Follower
 from notices.registries import subjects
@@ -240,5 +240,5 @@ def test_an_address_is_forgotten_with_its_person_and_when_nobody_proves_it(firm_
     assert list(Follower.objects.values_list("pk", flat=True)) == [id_of(firm_a.email)]
     assert not Message.objects.filter(to=READER).exists()
 
-    erasers()["what is followed"](firm_a)
+    pseudonymise_user(user=firm_a, by=None)
     assert Follower.objects.count() == 0

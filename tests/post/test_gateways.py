@@ -12,7 +12,7 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.registries.personal_data import blank_letters
+from accounts.registries.personal_records import blank_letters
 from post import receipts
 from post.delivery import deliver_due, try_again
 from post.gateways import Kavenegar, Melipayamak

@@ -11,6 +11,7 @@ from filing.models import StateChange
 from persian.jalali import format_day, today
 from post.models import Message
 from tests.support import build
+from tests.support.forms import submit_form
 from tests.trainings import build_trainings
 from tests.trainings.course_forms import LIST, day, page, refusals, typed
 from trainings.admin.forms import CourseForm
@@ -338,7 +339,7 @@ def test_a_learners_data_goes_when_the_name_is_typed(client, administrator):
     address = reverse("admin:trainings_learner_erase", args=[learner.pk])
 
     refused = client.post(address, {"name": "زهرا رضایی"})
-    client.post(address, {"name": "زهرا  احمدي"})
+    submit_form(client, address, {"name": "زهرا  احمدي"})
 
     learner.refresh_from_db()
     letter = Message.objects.get(key="k")

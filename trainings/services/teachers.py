@@ -24,7 +24,7 @@ def teacher_url(course: Course) -> str:
 
 
 @transaction.atomic
-def set_teacher_contact(*, course: Course, contact: str, by: User) -> None:
+def set_teacher_contact(*, course: Course, contact: str, by: User | None) -> None:
     """Changing or clearing the contact revokes the link for good."""
     course = lock_course(course)
     if contact == course.teacher_contact:
