@@ -40,7 +40,14 @@ class Newcomer(Hand):
 
     def dashboard(self, words):
         self.press("Dashboard", "#nav-sidebar")
+        if not self.page.locator("main").get_by_role("link", name=words).count():
+            self.unfold_steps()
         self.press(words, "main")
+
+    def unfold_steps(self):
+        """Once a year is running, the first steps are folded."""
+        if self.page.locator("#setup:not([open])").count():
+            self.tick("#setup > summary")
 
     def way(self, words):
         self.press("Dashboard", "#nav-sidebar")
@@ -49,6 +56,7 @@ class Newcomer(Hand):
     def later(self, words):
         if not self.page.locator("#start").count():
             self.press("Dashboard", "#nav-sidebar")
+        self.unfold_steps()
         self.tick(".later > summary")
         self.press(words, ".later ul")
 
