@@ -7,12 +7,12 @@ from typing import Any
 from accounts.models import User
 from actionplans.domain.budget.money import Sums, year_money
 from actionplans.domain.budget.support_words import in_kind_note
+from actionplans.domain.plan_titles import listed_title
 from actionplans.domain.progress.figures import PlanProgress, YearProgress, default_day, progress_of_years
 from actionplans.domain.progress.headline import Headline, headline_of
 from actionplans.domain.working_years import running_years
 from council.models import ProgramYear
 from persian.numbers import part_in_words, rial_in_words
-from persian.pairs import in_language
 
 
 @dataclass(frozen=True)
@@ -25,7 +25,7 @@ class PlanLine:
 
     @property
     def title(self) -> str:
-        return in_language(self.plan.title, self.plan.title_en)
+        return listed_title(self.plan)
 
 
 @dataclass(frozen=True)

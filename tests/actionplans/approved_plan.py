@@ -15,8 +15,8 @@ NOW, MEETING_DAY = "2024-11-10T10:00+03:30", dt.date(2024, 11, 24)
 START, FINISH = dt.date(2024, 4, 1), dt.date(2024, 12, 20)
 
 
-def running_plan(by):
-    """Two activities of 60 and 40 and one indicator. A second plan has the other half of the year's weight."""
+def running_plan(by, others=("50",)):
+    """Two activities of 60 and 40 and one indicator. ``others``: the weights of the plans that share the other half."""
     year = build_plans.planning_year()
     lead = build.institution("park", name="پارک", name_en="Science Park")
     plan = build.plan(1, Decimal(50), year=year, title="همکاری", title_en="Cooperation with university", lead=lead)
@@ -24,8 +24,8 @@ def running_plan(by):
         texts = {"title": title, "title_en": english, "done_when": "بیست نفر", "done_when_en": "Twenty took part."}
         build.activity(plan, Decimal(weight), start=START, finish=FINISH, **texts)
     build.indicator(plan, title_en="Interns", unit_en="people", target=Decimal(20))
-    other = build_plans.draft(year, "50")
-    build_plans.decide(year, *[(one, PlanProposal.Act.APPROVE, {}) for one in (plan, other)], by=by)
+    drafts = [build_plans.draft(year, weight) for weight in others]
+    build_plans.decide(year, *[(one, PlanProposal.Act.APPROVE, {}) for one in (plan, *drafts)], by=by)
     services.approve_year(year=year, by=by)
     services.start_year(year=year, by=by)
     Meeting.objects.update(state=Meeting.State.PUBLISHED)

@@ -58,6 +58,8 @@ def test_rows_are_added_and_a_correction_is_regrouped(plan, visit, person_in, ax
         page.fill(f"[name=activities-2-{name}]", text)
     assert "110.00" in page.locator(".weight-sum").inner_text()
     page.fill("[name=activities-1-weight]", "30")
+    page.click("#plan-fields > summary")
+    page.click("#plan-details > summary")
     page.select_option("[name=lead]", str(Institution.objects.get(key="chamber").pk))
     page.fill("[name=contact]", "Arash")
     page.fill("[name=title_en]", "Cooperation with universities")

@@ -57,6 +57,7 @@ def leave(page):
 def open_review(page, plan):
     build.meeting(held_on=MEETING_DAY, state=Meeting.State.DRAFT)
     page.goto(f"{PLANS}{plan.pk}/edit/")
+    page.click("#plan-fields > summary")
     page.fill("[name=title_en]", "Cooperation with universities")
     click(page, "[name=_save]")
 
@@ -91,6 +92,7 @@ def test_every_kind_of_form_is_guarded(page, plan, warnings, subtests):
 
 def test_choice_is_guarded(page, plan, warnings):
     page.goto(f"{PLANS}{plan.pk}/edit/")
+    page.click("#plan-fields > summary")
     page.select_option("[name=lead]", label="Chamber")
     leave(page)
     assert warnings == ["beforeunload"]
@@ -100,8 +102,8 @@ def test_undone_change_is_not_guarded(page, plan, warnings):
     page.goto(f"{PLANS}{plan.pk}/edit/")
     page.locator(".show-details").first.click()
     page.get_by_role("button", name="Add an activity").click()
-    page.fill("[name=contact]", "Arash")
-    page.fill("[name=contact]", "")
+    page.fill("[name=activities-2-title]", "Fair")
+    page.fill("[name=activities-2-title]", "")
     leave(page)
     assert warnings == []
 

@@ -8,10 +8,10 @@ from actionplans.admin.detail.selectors import budget_lines, counted_lines
 from actionplans.domain.budget.budget_lines import BudgetLine, sum_paid
 from actionplans.domain.budget.money import Sums, grouped
 from actionplans.domain.budget.support_words import in_kind_note
+from actionplans.domain.plan_titles import listed_title
 from actionplans.models import ActionPlan
 from council.models import ProgramYear
 from persian.numbers import MILLION, number
-from persian.pairs import in_language
 
 
 def millions(amounts: list[int]) -> Decimal | None:
@@ -56,7 +56,7 @@ class PlanBudget:
 
     @property
     def title(self) -> str:
-        return in_language(self.plan.title, self.plan.title_en)
+        return listed_title(self.plan)
 
     @property
     def totals(self) -> Totals:

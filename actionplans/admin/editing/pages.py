@@ -17,6 +17,7 @@ from actionplans.admin.editing.review import ReviewForm
 from actionplans.domain.amendments.change_lines import Describer, Line
 from actionplans.domain.amendments.snapshots import Change
 from actionplans.domain.editing.workspace import Mode, Workspace
+from actionplans.domain.plan_titles import numbered_title
 from actionplans.models import ActionPlan
 from core.admin.pages import framed
 from council.forms.institution_field import hide_unsaved_institutions
@@ -52,6 +53,7 @@ def render_edit_page(
         request,
         title=title,
         plan=plan,
+        listed_title="" if is_new else numbered_title(plan),
         mode=editor.opened.mode,
         editor=editor,
         form=editor.form,

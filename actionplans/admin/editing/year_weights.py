@@ -7,6 +7,7 @@ from django import forms
 from django.utils.translation import gettext as _
 
 from actionplans.admin.editing.forms import sum_typed_weights
+from actionplans.domain.plan_titles import numbered_title
 from actionplans.domain.shares import FULL, scaled, sum_of
 from actionplans.forms import FigureInput
 from actionplans.forms.deferred_form import DeferredChangesForm
@@ -45,7 +46,7 @@ class YearWeightsForm(DeferredChangesForm):
             can_be_reweighted = plan.is_in_progress or plan.stopped_on
             if is_free and is_included and can_be_reweighted:
                 name = f"weight_{plan.pk}"
-                self.fields[name] = PercentField(label=str(plan), initial=weight, widget=FigureInput)
+                self.fields[name] = PercentField(label=numbered_title(plan), initial=weight, widget=FigureInput)
                 others[name] = plan
             elif plan.approved_by_id or payload is not None:
                 self.fixed += weight

@@ -25,10 +25,7 @@ class CorrectionForm(YearWeightsForm, ScanForm):
 
     def add_paper_weights(self, plan: ActionPlan, weight: Decimal) -> None:
         self.add_weight_fields(plan.year, {plan.pk: weight}, None, only=set(reweighable(plan.year)))
-        for name, share in self.suggest_weights().items():
-            field = self.fields[name]
-            if self.initial.get(name) in (None, field.widget.format_value(field.initial)):  # else the user typed it
-                self.initial[name] = share
+        self.initial.update(self.suggest_weights())
 
 
 class PlanCorrectionForm(CorrectionForm):
