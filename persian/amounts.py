@@ -78,8 +78,11 @@ def read_percent(text: object, *, places: int = 2, refusal: Any = NOT_A_NUMBER) 
     return read_number(typed, places=places, refusal=refusal)
 
 
-def read_rials(text: object, *, refusal: Any = NOT_RIALS) -> int | None:
-    """«۱٬۵۰۰٬۰۰۰ ریال», «۱ میلیون و ۵۰۰ هزار» → 1500000. Tomans are rejected, showing their amount in rials."""
+def read_rials(text: object, *, refusal: Any = NOT_RIALS, converts_tomans: bool = False) -> int | None:
+    """«۱٬۵۰۰٬۰۰۰ ریال», «۱ میلیون و ۵۰۰ هزار» → 1500000. Tomans are rejected, showing their amount in rials.
+
+    ``converts_tomans`` is for a search, where nothing is stored.
+    """
     typed = PRICE_END.sub("", without(RIALS, text))
     if len(typed) > LONGEST_AMOUNT:
         raise ValidationError(refusal, code="invalid")
@@ -89,7 +92,10 @@ def read_rials(text: object, *, refusal: Any = NOT_RIALS) -> int | None:
     amount = sum(amount for amount, _factor in parts)
     if amount != int(amount) or factors != sorted(set(factors), reverse=True):
         raise ValidationError(refusal, code="invalid")
-    if in_rials != typed:
+    is_in_tomans = in_rials != typed
+    if is_in_tomans and converts_tomans:
+        return int(amount * 10)
+    if is_in_tomans:
         words = _("Enter the amount in rials. This amount in tomans equals %(amount)s rials.")
         raise ValidationError(words, code="invalid", params={"amount": number(amount * 10)})
     return int(amount) if in_rials else None

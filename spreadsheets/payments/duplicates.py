@@ -5,7 +5,7 @@ from collections.abc import Hashable, Mapping
 
 from django.utils.translation import gettext as _
 
-from filing.same_payment import Entry, Ledger, similar_text
+from filing.same_payment import Entry, Ledger, Match, similar_text
 from spreadsheets.payments.transfers import IMPORT, SKIP, Transfer
 
 
@@ -34,25 +34,38 @@ def is_same_payment(transfer: Transfer, doubt: str, ledger: Ledger) -> bool:
 
 
 def near_matches(transfers: list[Transfer], ledgers: Mapping[Hashable, Ledger]) -> dict[Transfer, str]:
-    """Also rows that together equal one entry, and a transfer that is recorded for another payer."""
+    doubts = {}
+    for transfer, (payer, match) in find_similar(transfers, ledgers).items():
+        elsewhere = _("The same amount, date and reference are recorded for “%(name)s”.") % {"name": payer}
+        doubts[transfer] = similar_text(match) if payer == transfer.payer else elsewhere
+    return doubts
+
+
+def find_similar(
+    transfers: list[Transfer], ledgers: Mapping[Hashable, Ledger]
+) -> dict[Transfer, tuple[Hashable, Match]]:
+    """The entries that rows resemble, each with its payer.
+
+    Also rows that together equal one entry, and a transfer that is entered for another payer.
+    """
     sums: dict[Hashable, int] = defaultdict(int)
     for transfer in transfers:
         sums[transfer.payer, transfer.entry.paid_on] += transfer.entry.amount
-    owners = {
-        (entry.code, entry.amount, entry.paid_on): payer
+    coded = {
+        (entry.code, entry.amount, entry.paid_on): (payer, Match([entry]))
         for payer, ledger in ledgers.items()
         for entry in ledger.entries
         if entry.code and entry not in ledger.taken
     }
-    doubts = {}
+    similar = {}
     for transfer in transfers:
         ledger = ledgers[transfer.payer]
         entry = transfer.entry
         if match := ledger.find(entry) or ledger.find(Entry(sums[transfer.payer, entry.paid_on], entry.paid_on)):
-            doubts[transfer] = similar_text(match)
-        elif owner := owners.get((entry.code, entry.amount, entry.paid_on)):
-            doubts[transfer] = _("The same amount, date and reference are recorded for “%(name)s”.") % {"name": owner}
-    return doubts
+            similar[transfer] = (transfer.payer, match)
+        elif found := coded.get((entry.code, entry.amount, entry.paid_on)):
+            similar[transfer] = found
+    return similar
 
 
 def repeated_rows(transfers: list[Transfer]) -> dict[Transfer, str]:

@@ -7,9 +7,10 @@ from dataclasses import replace
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
-from filing.same_payment import Entry, Ledger
+from filing.same_payment import Entry, Ledger, Match
 from persian.jalali import format_day
 from spreadsheets.importing.earlier_rows import EarlierRows, Identity
+from spreadsheets.payments.duplicates import find_similar
 from spreadsheets.payments.transfers import Transfer
 
 
@@ -28,6 +29,7 @@ def identify_transfers(transfers: Iterable[Transfer]) -> dict[Transfer, Identity
 class EarlierPayments:
     """A payment that was typed has no hash, so rows are compared with the reversed payments too.
 
+    Whatever would raise a question about a payment that counts raises one here: that answer may have been “the same”.
     ``reversed_entries``: each with its payer. Payers who share one of the ``ledgers`` share these as well.
     """
 
@@ -35,23 +37,33 @@ class EarlierPayments:
         self, earlier: EarlierRows, ledgers: Mapping[Hashable, Ledger], reversed_entries: list[tuple[Hashable, Entry]]
     ) -> None:
         self.earlier = earlier
-        self.ledgers = ledgers
         forgotten = earlier.undone_ids if reversed_entries else set()
         entries = defaultdict(list)
         for payer, entry in reversed_entries:
             if entry.row.pk not in forgotten:
                 entries[ledgers[payer]].append(entry)
-        self.reversed = {ledger: Ledger(own) for ledger, own in entries.items()}
+        shared = {ledger: Ledger(own) for ledger, own in entries.items()}
+        self.reversed = defaultdict(Ledger, {payer: shared[own] for payer, own in ledgers.items() if own in shared})
 
-    def may_add(self, transfer: Transfer, identity: Identity) -> bool:
-        """For a row that matches no payment that counts. False only if the user chose to skip it."""
-        return self.earlier.may_add(transfer.line, transfer, identity, ending=self.describe_reversal(transfer))
+    def filter_wanted(self, transfers: list[Transfer], identities: Mapping[Transfer, Identity]) -> list[Transfer]:
+        """For rows that match no payment that counts. Leaves out only those that the user chose to skip."""
+        similar = find_similar(transfers, self.reversed)
+        endings = {transfer: self.describe_reversal(transfer, match) for transfer, (_payer, match) in similar.items()}
+        return [
+            one
+            for one in transfers
+            if self.earlier.may_add(one.line, one, identities[one], ending=endings.get(one, ""))
+        ]
 
-    def describe_reversal(self, transfer: Transfer) -> str:
-        """Return '' unless an equal payment was reversed, whichever of the payer's debts it went to."""
-        ledger = self.reversed.get(self.ledgers[transfer.payer])
-        match = ledger.find(replace(transfer.entry, debt=None)) if ledger else None
-        if not (match and match.is_certain):
-            return ""
-        day = localdate(match.parts[0].row.reversal.at)
-        return _("“%(name)s” was recorded, and then reversed on %(day)s.") % {"name": transfer, "day": format_day(day)}
+    def describe_reversal(self, transfer: Transfer, similar: Match) -> str:
+        """A payment is equal whichever of the payer's debts it went to."""
+        equal = self.reversed[transfer.payer].find(replace(transfer.entry, debt=None))
+        if equal and equal.is_certain:
+            text = _("“%(name)s” was recorded, and then reversed on %(day)s.")
+            return text % {"name": transfer, "day": format_reversal_day(equal)}
+        text = _("“%(name)s” resembles a payment that was reversed on %(day)s: %(payment)s.")
+        return text % {"name": transfer, "day": format_reversal_day(similar), "payment": similar}
+
+
+def format_reversal_day(match: Match) -> str:
+    return str(format_day(localdate(match.parts[0].row.reversal.at)))

@@ -328,12 +328,6 @@ def test_deleted_seat_does_not_return_with_a_further_column(desk):
     assert subjects(upload(desk, "seats", [[*heads, "نهاد"], [*row, TVTO]])) == {"earlier"}
 
 
-def test_reversed_payment_of_another_day_asks_nothing(desk):
-    import_first(desk, "payments")
-    CASES["payments"].asked["reversed"](get_user(desk))
-    assert upload(desk, "payments", [CASES["payments"].rows()[0], [7, "1403/10/07", 13_000_000]]).questions == {}
-
-
 def test_reversed_dues_are_asked_about_whatever_year_the_row_names(desk):
     import_first(desk, "dues")
     build_dues.fees(1404)

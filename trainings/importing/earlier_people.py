@@ -17,11 +17,13 @@ class EarlierPeople:
         self.earlier = EarlierRows(UndoEnrolments.kind)
         self.enrolled_names: set[str] = set()
         self.withdrawn_names: set[str] = set()
-        for pk, state, name in course.enrolments.values_list("pk", "state", "learner__full_name"):
+        self.withdrawn_learners: set[int] = set()
+        for pk, state, learner, name in course.enrolments.values_list("pk", "state", "learner", "learner__full_name"):
             if state not in Enrolment.OVER:
                 self.enrolled_names.add(name_key(name))
             elif state == Enrolment.State.WITHDRAWN and pk not in self.earlier.undone_ids:
                 self.withdrawn_names.add(name_key(name))
+                self.withdrawn_learners.add(learner)
 
     def may_add(self, person: Person) -> bool:
         """False only if the user chose to skip the row."""
@@ -34,7 +36,8 @@ class EarlierPeople:
         is_told_by_name = name not in self.enrolled_names
         identities = [by_details, by_name] if is_told_by_name else [by_details]
         ending = ""
-        if is_told_by_name and name in self.withdrawn_names:
+        has_withdrawn_name = is_told_by_name and name in self.withdrawn_names
+        if has_withdrawn_name or person.learner in self.withdrawn_learners:  # the list may spell the name otherwise
             ending = _("“%(name)s” was on this course, and has withdrawn.") % {"name": person.full_name}
         is_wanted = self.earlier.is_wanted(person.line, person.full_name, *identities, ending=ending)
         if is_wanted:

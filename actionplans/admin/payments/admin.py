@@ -29,6 +29,7 @@ from core.admin.search import LONGEST_SEARCH, SearchTerm
 from core.admin.years import program_year_filter
 from core.governance import gettext_lazy as _
 from filing.admin import ReadOnlyAdmin
+from persian.amounts import read_rials
 from persian.forms import RialField
 from persian.jalali import format_day, parse_any_day
 from persian.numbers import DASH, rial
@@ -116,7 +117,7 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
         return Payment.objects.visible_to(request.user).order_by(*self.ordering)
 
     def get_matching_rows(self, request: HttpRequest, term: SearchTerm) -> Any:
-        """An amount or a day, typed as in the payment form, adds to what the words find."""
+        """An amount in rials or tomans, or a day, adds to what the words find."""
         found = super().get_matching_rows(request, term)
         typed = term.typed.strip()[:LONGEST_SEARCH]
         everything = self.opts.base_manager.order_by()
@@ -124,7 +125,7 @@ class PaymentAdmin(ImportingAdmin, ReadOnlyAdmin):
             found |= everything.filter(paid_on=parse_any_day(typed))
         with suppress(ValidationError):
             payments: Any = Payment.objects.all()
-            of_amount = payments.of_amount(RialField().clean(typed))
+            of_amount = payments.of_amount(RialField().clean(read_rials(typed, converts_tomans=True)))
             found |= everything.filter(pk__in=of_amount.order_by().values("pk"))
         return found
 
