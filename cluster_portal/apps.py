@@ -11,7 +11,7 @@ class ClusterPortalConfig(AppConfig):
     def ready(self):
         # The scheduler (post) and the audit log (filing) share a layer, so they are connected here.
         from accounts.registries import waiting
-        from cluster_portal import data_review, message_links
+        from cluster_portal import data_review, message_links, number_checks
         from cluster_portal.dashboard import member_cards
         from core import modules
         from core.admin import list_filters
@@ -28,6 +28,7 @@ class ClusterPortalConfig(AppConfig):
         list_filters.register()
         member_cards.register()
         message_links.register()
+        number_checks.register()
         waiting.register(94, data_review.waiting_items)
 
 

@@ -6,6 +6,7 @@ from uuid import UUID
 from django import template
 from django.urls import reverse
 from django.utils.html import format_html
+from django.utils.translation import gettext as _
 
 from filing.access import has_reading_role, reads_withheld
 from filing.withholding import Content, Withheld
@@ -47,10 +48,25 @@ def public_content(context: Any, record: Any) -> list[dict[str, Any]]:
                     "excerpt": content.excerpt(row),
                     "file_id": file_id if notice else None,
                     "notice": notice,
+                    "name_note": describe_file_name(getattr(row, content.file)) if file_id else "",
                     "url": url if content.allows(user) else "",
                 }
             )
     return items
+
+
+@register.simple_tag
+def file_name_note(record: Any) -> str:
+    """For a record whose file is public only by choice, also before that choice."""
+    own = (content for content in contents().values() if content.file and content.model is type(record))
+    files = (getattr(record, content.file) for content in own if content.condition)
+    return " ".join(filter(None, (describe_file_name(file) for file in files if file)))
+
+
+def describe_file_name(file: Any) -> str:
+    if file.public_name == file.name:
+        return ""
+    return _("The file’s name has a private number, so the public sees it as “%(name)s”.") % {"name": file.public_name}
 
 
 @register.simple_block_tag(takes_context=True)

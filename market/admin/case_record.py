@@ -31,6 +31,7 @@ from persian.cities import city_name
 from persian.forms import NormalisedCharField
 from persian.jalali import format_moment
 from persian.numbers import rial
+from persian.private_numbers import MASK_NOTE, find_private_numbers
 
 State = ProcurementCase.State
 NEXT_STEP: dict[str, str] = {
@@ -107,6 +108,8 @@ class ReleaseForm(ActForm):
         super().__init__(case=case, **kwargs)
         if not (case.firm_id and case.firm_agrees):
             self.fields["names_firm"].widget = forms.HiddenInput()
+        if find_private_numbers(case.shown_buyer):
+            self.fields["names_buyer"].help_text = MASK_NOTE
 
 
 def may_take_step(case: ProcurementCase, user: Any) -> bool:

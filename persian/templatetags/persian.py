@@ -15,6 +15,7 @@ from persian.numbers import percent as _percent
 from persian.numbers import rial as _rial
 from persian.numbers import rial_in_words as _rial_in_words
 from persian.pairs import PERSIAN, persian_mark
+from persian.private_numbers import MASK_NOTE, has_mask, mask_private_numbers
 from persian.sample_english import sample_english
 
 register = template.Library()
@@ -145,3 +146,15 @@ def language_attributes(text, shown=None):
 def comma():
     """What stands between the items of a list."""
     return pgettext("between the items of a list", ", ")
+
+
+@register.filter
+def masked(text):
+    """A text that may hold a private number, as the public reads it."""
+    return mask_private_numbers(text)
+
+
+@register.simple_tag
+def mask_note(*texts):
+    """Beside a step that publishes or copies these texts or rows: a note if one of them is masked."""
+    return format_html('<p class="hint">{}</p>', MASK_NOTE) if has_mask(texts) else ""

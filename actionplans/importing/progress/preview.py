@@ -23,6 +23,7 @@ from core.forms.confirming import fingerprint
 from council.models import Institution
 from persian.digits import localised
 from persian.jalali import format_day, month_of_year
+from persian.private_numbers import CHECKED_KINDS
 from spreadsheets.importing.earlier_rows import remember_rows
 from spreadsheets.importing.spec import Checked
 
@@ -104,6 +105,8 @@ class Preview:
                 checked.note(_("“%(word)s” counts as %(percent)s.") % words)
         if pair_with_replaced(self.entries) or pair_with_replaced(self.readings):
             checked.note(str(REPLACES))
+        if any(box.value for offer in self.offers for box in offer.texts):
+            checked.note(str(CHECKED_KINDS))
 
     def fits_one_request(self) -> bool:
         """Django refuses a larger form as a whole, and everything typed into it would be lost."""

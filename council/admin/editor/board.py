@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy
 
 from council.admin.editor.cells import Cell
 from council.admin.editor.kinds import Choice
-from council.domain.calling.proposals import review_of
+from council.domain.calling.proposals import review_of, subject_of
 from council.domain.electorate import Quorum, RollCall
 from council.models import ActionItem, AgendaItem, CouncilRule, Decision, Meeting, Seat
 from council.registries import subjects
@@ -59,6 +59,11 @@ class DecisionLine:
     def subject(self):
         """The linked items of a proposal, or what a decision approved."""
         return self.review.linked.items if self.is_undecided else approved_items(self.decision)
+
+    @property
+    def published_texts(self):
+        """What adopting it makes public."""
+        return [self.decision, subject_of(self.decision)]
 
     @property
     def overviews(self):

@@ -10,6 +10,7 @@ from council.admin.editor.acts import MAY_MOVE
 from council.admin.editor.board import Board
 from council.models import AgendaItem, Meeting
 from persian.jalali import today
+from persian.private_numbers import has_mask
 from post.outcome import NOT_SENT, if_sent_lazy
 
 State = Meeting.State
@@ -68,6 +69,21 @@ def next_steps(board: Board, user: User) -> list[Step]:
 
 
 def warning_for(board: Board, state: State) -> str:
+    if state != State.CONFIRMED:
+        return ""
+    return " ".join(filter(None, [name_undecided_items(board), explain_masks(board)]))
+
+
+def explain_masks(board: Board) -> str:
+    texts = [cell.value for cell in board.cells]
+    seats = [line.seat for line in board.seats]
+    decisions = [one.decision for line in board.items for one in line.decisions]
+    if not has_mask([texts, seats, decisions]):
+        return ""
+    return str(_("The final minutes will show “[…]” in place of each private number."))
+
+
+def name_undecided_items(board: Board) -> str:
     """Name the items that were to be decided, but for which the minutes would show no decision."""
     set_aside = (AgendaItem.State.POSTPONED, AgendaItem.State.WITHDRAWN)
     titles = [
@@ -75,7 +91,7 @@ def warning_for(board: Board, state: State) -> str:
         for line in board.items
         if line.item.kind == AgendaItem.Kind.DECISION and line.item.state not in set_aside and not line.decisions
     ]
-    if state != State.CONFIRMED or not titles:
+    if not titles:
         return ""
     return _("No decision is recorded for: %(items)s") % {"items": str(_("; ")).join(titles)}
 

@@ -68,6 +68,7 @@ def idea_detail(request, pk):
     """An adopted idea: what it is about, the decision, the plan it became once that is public."""
     rows = Idea.objects.public_to(request.user).select_related("firm", "call", "decision__agenda_item__meeting__year")
     idea = get_object_or_404(rows, pk=pk)
+    vars(idea).update(idea.public_texts)
     plans = ActionPlan.objects.visible_to(request.user).filter(pk=idea.plan_id).select_related("year")
     context = {
         "room": "ideas",
