@@ -8,6 +8,14 @@ from unittest.mock import patch
 from django.db.models import QuerySet, TextField
 from django.db.models.functions import Cast
 
+from persian.digits import to_latin
+
+PHONE = "09161234567"
+CARD = "6037-9912-3456-7890"
+TEXT = f"Ask Reza on {PHONE}"
+MASKED = "Ask Reza on […]"
+NOTE = "A private number in the text is masked"
+
 
 @contextmanager
 def numbers_allowed() -> Iterator[None]:
@@ -20,3 +28,9 @@ def read_stored(row: Any, column: str) -> str:
     """The column as the database holds it."""
     rows: Any = QuerySet(type(row)).filter(pk=row.pk)
     return str(rows.values_list(Cast(column, TextField()), flat=True).get())
+
+
+def has_number(text: str) -> bool:
+    """Whether it holds ``PHONE`` or ``CARD``, in any digits and however they are grouped."""
+    digits = to_latin(text).replace("-", "")
+    return PHONE in digits or CARD.replace("-", "") in digits
