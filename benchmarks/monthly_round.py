@@ -1,8 +1,8 @@
-"""The monthly round with 6 leads and with 60: downloading their sheets, the preview of them all, and the import.
+"""The monthly round with 9 plans and with 90: the leads' sheets, from download to import, and the table typed by hand.
 
 Run as ``python -m benchmarks.monthly_round``, on a database of its own. Two leads share three plans, each with four
-activities and two indicators, and every row has a figure and texts. Aims: each step takes at most 2 s of processor time
-for 6 files, and at most ten times as long for 60.
+activities and two indicators, and every row has a figure and texts. Aims, in processor time: each step of the sheets
+takes at most 2 s for 6 files, and at most ten times as long for 60. The table opens in 1 s, and saves 64 rows in 1 s.
 """
 
 import os
@@ -25,10 +25,13 @@ from actionplans.models import IndicatorReading, ProgressEntry
 from benchmarks.aims import report_aim
 from tests.actionplans.lead_files import collect, sheet_url
 from tests.simulation.browser import Browser
-from tests.support.monthly_round import ACTIVITIES, INDICATORS, build_round, send_back
+from tests.support.monthly_round import ACTIVITIES, INDICATORS, READING, REPORT, build_round, send_back
 
 SECONDS = 2
 GROWTH = 10
+TABLE = "/admin/actionplans/progress/"
+TABLE_SECONDS = 1
+TABLE_ROWS = 64
 
 
 def main() -> None:
@@ -39,6 +42,38 @@ def main() -> None:
     for step, seconds in few.items():
         report_aim(f"{step}, 6 files", seconds, SECONDS, " s")
         report_aim(f"{step}, 60 files", many[step], round(seconds * GROWTH, 1), " s")
+    measure_table(3)
+    for plans in (9, 90):
+        for step, seconds in measure_table(plans).items():
+            report_aim(f"{step}, {plans} plans", seconds, TABLE_SECONDS, " s")
+
+
+def sign_in() -> Browser:
+    clerk = Browser(User.objects.create_superuser("clerk@bench.example", full_name="Clerk"), lambda: None)
+    clerk.client = Client(headers={"host": "localhost"})
+    clerk.sign_in()
+    return clerk
+
+
+@transaction.atomic
+def measure_table(plans: int) -> dict[str, float]:
+    """Fill in the first rows of the table's first page, and leave the database as it was."""
+    build_round(plans, leads=2)
+    clerk = sign_in()
+    times: dict[str, float] = {}
+    with timed(times, "opening the table"):
+        page = clerk.open(TABLE)
+    form = page.form("as_of")
+    rows = page.tree.xpath("//div[@role='group']/@id")[:TABLE_ROWS]
+    activity = dict(zip(("percent", "narrative", "obstacle", "corrective_action"), REPORT, strict=True))
+    indicator = dict(zip(("value", "note"), READING, strict=True))
+    typed = {f"{row}-{name}": text for row in rows for name, text in (activity if row[0] == "a" else indicator).items()}
+    with timed(times, f"saving {len(rows)} rows"):
+        clerk.post(form.action, form.values | typed, follow=False)
+    if ProgressEntry.objects.count() + IndicatorReading.objects.count() != len(rows):
+        raise SystemExit(f"The table of {plans} plans was not saved")
+    transaction.set_rollback(True)
+    return times
 
 
 @transaction.atomic
@@ -46,9 +81,7 @@ def measure(files: int) -> dict[str, float]:
     """Return the seconds of processor time for each step, and leave the database as it was."""
     plans = files * 3 // 2
     leads = build_round(plans, files)
-    clerk = Browser(User.objects.create_superuser("clerk@bench.example", full_name="Clerk"), lambda: None)
-    clerk.client = Client(headers={"host": "localhost"})
-    clerk.sign_in()
+    clerk = sign_in()
     times: dict[str, float] = {}
     with timed(times, "download"):
         sheets = [clerk.open(sheet_url(lead)).content for lead in leads]

@@ -18,7 +18,7 @@ from django.template import Context, Engine
 
 from core.cache.page_cache import TRACKING_PARAMETERS
 from core.paths import IS_INSTALLED
-from members.services.drafts import MOST_DOCUMENTS  # the form that takes the most files at once
+from filing.uploads import FILES_IN_A_FORM, room_for_files
 from ops.checks import LOCAL_HOSTS
 
 TEMPLATES = Path("deploy/server")
@@ -76,7 +76,7 @@ def refuse_what_cannot_serve() -> None:
 
 def largest_body() -> int:
     """The size of the largest request that any form needs, in bytes."""
-    return MOST_DOCUMENTS * settings.UPLOAD_MAX_BYTES + WORDS_OF_A_FORM
+    return room_for_files() + WORDS_OF_A_FORM
 
 
 def site() -> dict[str, Any]:
@@ -89,7 +89,7 @@ def site() -> dict[str, Any]:
         "https_port": address.port or 443,
         "port_in_links": f":{address.port}" if address.port else "",
         "greatest_body": largest_body(),
-        "files_in_one_form": MOST_DOCUMENTS,
+        "files_in_one_form": FILES_IN_A_FORM,
         "behind_others": settings.TRUSTED_PROXIES > 1,
         "session_cookie": settings.SESSION_COOKIE_NAME,
         "tracking_parameters": TRACKING_PARAMETERS,

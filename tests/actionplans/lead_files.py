@@ -65,7 +65,7 @@ def filled(browser, lead, month=6, name=None, **rows):
 
 
 def collect(browser, *files):
-    """Upload the files for Shahrivar, as the form on “Record progress” does."""
+    """Upload the files for Shahrivar, as the form on “Leads’ sheets” does."""
     return browser.post(f"{import_url()}?month=6", {"file": list(files), "value-as_of": "1403-06-31"})
 
 

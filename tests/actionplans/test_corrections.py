@@ -98,7 +98,7 @@ def test_readings_wait_alike(desk, plan, supervisor):
         services.return_reading(reading=reading, by=supervisor, reason="Count again")
 
     assert Backlog().returned == {plan.year_id: 2}
-    assert "2 returned" in desk.get(url("progress_desk")).text
+    assert len(desk.get(url("progress_desk")).context["table"].rows[0].returned) == 2
     assert open_in(plan.year).returned == [indicator]
     assert "Count again" in desk.get(url("actionplan_progress", plan.pk)).text
 

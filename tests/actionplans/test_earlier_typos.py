@@ -59,7 +59,7 @@ def typo(activity):
 @pytest.fixture
 def type_in(clerk, plan):
     url = f"{desk.plan_url(plan, 'en')}?as_of=1403-06-31"
-    return lambda values: submit_form(clerk.client, url, values, button="Send")
+    return lambda values: submit_form(clerk.client, url, values, button="Save")
 
 
 @pytest.fixture
@@ -113,7 +113,8 @@ def test_each_figure_has_its_own_empty_tick(activity, report):
 
 def test_ticked_figure_is_withdrawn_and_passes_on(typo, report, supervisor):
     page = report(79)
-    send_again(page, choose(page, "earlier", "97%"), twice=True).accepted()
+    with_text = send_again(page, choose(page, "earlier", "97%"), twice=True)
+    send_again(with_text, {}, twice=True).accepted()
 
     correction = ProgressEntry.objects.counting().get()
     assert (correction.as_of, correction.narrative) == (SHAHRIVAR, "Held the workshop")
@@ -127,7 +128,8 @@ def test_ticked_figure_is_withdrawn_and_passes_on(typo, report, supervisor):
 def test_several_typos_pass_on_all_their_words(typo, report):
     desk.evidence(build.entry(typo.activity, 95, as_of=TIR, narrative="Rented the hall"), "hall.pdf")
     page = report(79)
-    send_again(page, choose(page, "earlier", "97%", "95%")).accepted()
+    with_text = send_again(page, choose(page, "earlier", "97%", "95%"))
+    send_again(with_text, {}).accepted()
     correction = ProgressEntry.objects.counting().get()
     assert correction.narrative == "Rented the hall\nHeld the workshop"
     assert correction.evidence.count() == 2
@@ -140,7 +142,8 @@ def test_unticked_figure_stays_and_needs_a_reason(typo, report):
     assert "Explain why progress has decreased." in page.text
     assert standing() == [85, 97]
 
-    send_again(page, {f"a{typo.activity_id}-fall_reason": "Recount"}).accepted()
+    with_text = send_again(page, {f"a{typo.activity_id}-fall_reason": "Recount"})
+    send_again(with_text, {}).accepted()
     assert standing() == [85, 79]
 
 
@@ -208,7 +211,8 @@ def test_closed_month_must_be_reopened(typo, report, facilitator):
         services.record_entry(activity=typo.activity, as_of=SHAHRIVAR, percent=79, typos=[typo.pk], by=facilitator)
 
     MonthLock.objects.create(**month, is_locked=False, reason="A typo")
-    send_again(page, {}).accepted()
+    with_text = send_again(page, {})
+    send_again(with_text, {}).accepted()
     assert standing() == [79]
 
 
@@ -243,7 +247,8 @@ def test_indicator_asks_by_its_direction(indicator, read, direction, value, asks
 def test_mistyped_reading_needs_no_note(indicator, read):
     build.reading(indicator, 50, as_of=MORDAD, note="From the register")
     page = read(5)
-    send_again(page, choose(page, "earlier", "50")).accepted()
+    with_text = send_again(page, choose(page, "earlier", "50"))
+    send_again(with_text, {}).accepted()
     assert IndicatorReading.objects.counting().get().note == "From the register"
 
 

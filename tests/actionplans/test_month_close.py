@@ -46,7 +46,7 @@ def test_closed_month_says_who_closed_it(desk, staff):
     page = desk.get(SHOWN)
     assert f"<bdi>{staff}</bdi> closed it on 23 Sep 2024." in page.text
     assert [month.number for month in page.context["months"] if month.lock] == [6]
-    assert "Start recording" not in page.text
+    assert "-percent" not in page.text
     assert CLOSE not in page.text
 
 
@@ -112,13 +112,13 @@ def test_button_needs_no_permission_to_record(supervisor_client, supervisor, per
     page = supervisor_client.get(f"{SHOWN}&plan=1")
     assert button in page.text
     assert plan_url(plan, "en") not in page.text
-    assert "Import progress" not in page.text
+    assert "Leads’ sheets" not in page.text
 
 
-def test_import_stands_beside_start_recording(staff_client):
+def test_leads_sheets_keep_the_month(staff_client):
     approved_plan()
-    [button] = html.fromstring(staff_client.get(SHOWN).text).xpath("//a[normalize-space()='Import progress']")
-    assert button.getnext().text == "Start recording"
+    [url] = html.fromstring(staff_client.get(SHOWN).text).xpath("//a[normalize-space()='Leads’ sheets']/@href")
+    assert url.endswith("/import/1403/?month=6")
 
 
 def test_old_page_leads_to_the_list(desk):

@@ -1,4 +1,4 @@
-"""The progress list, and the verification of what it sends."""
+"""Each plan’s status in the progress table, and the verification of what it sends."""
 
 import datetime as dt
 from decimal import Decimal
@@ -17,14 +17,14 @@ QUEUE = "/en/admin/actionplans/verify/"
 
 def rows(client):
     ActionPlan.objects.update(state="running")
-    return [row for lead in client.get(LIST).context["leads"] for row in lead.rows]
+    return client.get(LIST).context["table"].rows
 
 
 def test_demo_translates_the_return_reason(desk, settings):
     settings.DEMO = True
     reason = "کاربرگ پیوست برای این رقم کافی نیست. صورت‌جلسه یا فهرست حاضران را اضافه کنید."
     waiting(approved_plan("100")[1][0], returned=reason)
-    assert rows(desk)[0].note.startswith("“The attached sheet does not support")
+    assert "The attached sheet does not support" in desk.get(LIST).text
 
 
 def test_each_plan_is_in_the_first_group_that_fits(desk):
@@ -36,12 +36,12 @@ def test_each_plan_is_in_the_first_group_that_fits(desk):
     waiting(sent[1])
     waiting(due[0])
     waiting(returned[0], returned="No list")
-    assert [(row.plan.number, row.group, row.summary) for row in rows(desk)] == [
-        (5, "returned", "1 returned, 1 to report"),
-        (4, "due", "1 activity to report"),
-        (3, "waiting", "1 report"),
-        (2, "done", "2 reports"),
-        (1, "idle", "Completed"),
+    assert [(row.group, row.note, len(row.due)) for row in rows(desk)] == [
+        ("idle", "Completed", 0),
+        ("done", "", 0),
+        ("waiting", "", 0),
+        ("due", "", 1),
+        ("returned", "The report for 21 Sep", 1),
     ]
     assert "<b>2 of 4</b>" in desk.get(LIST).text
 
@@ -56,20 +56,19 @@ def test_stopped_plan_needs_no_correction(desk):
     plan, (activity,) = approved_plan()
     waiting(activity, returned="No list")
     ActionPlan.objects.update(state="stopped", stopped_by=plan.approved_by, stopped_on=SHAHRIVAR_31)
-    assert [row.status for lead in desk.get(LIST).context["leads"] for row in lead.rows] == ["Nothing due"]
+    assert [row.status for row in desk.get(LIST).context["table"].rows] == ["Nothing due"]
 
 
 def test_nothing_is_due_in_a_closed_month(desk, staff):
     plan, _activities = approved_plan()
     MonthLock.objects.create(year=plan.year, month=6, by=staff)
-    assert [row.summary for row in rows(desk)] == ["Not reported; the month is closed"]
+    assert [row.note for row in rows(desk)] == ["Not reported; the month is closed"]
 
 
-def test_next_plan_keeps_the_month(desk):
+def test_link_to_a_plan_keeps_the_month(desk):
     approved_plan()
     second, _activities = approved_plan()
-    page = desk.get(f"{LIST}&plan=1", follow=True)
-    assert f'href="{plan_url(second, "en")}?as_of=1403-06-31" rel="next"' in page.text
+    assert desk.get(f"{LIST}&plan=2").url == f"{plan_url(second, 'en')}?as_of=1403-06-31"
 
 
 def test_verify_all_keeps_decisions_and_skips_flags(client, supervisor):

@@ -40,30 +40,32 @@ def test_it_lists_one_plan_and_folds_only_what_is_finished(client, plan):
     build.reading(build.indicator(plan), 12, verified=10, as_of=TODAY)
     build.indicator(plan, is_removed=True)
 
-    page = client.get(url(plan)).context
+    [group] = client.get(url(plan)).context["groups"]
 
-    assert [[line.pk for line in page[name]] for name in ("open_lines", "finished")] == [[disputed.pk], [done.pk]]
-    assert [form.line.value for form in page["readings"]] == [10]
+    activity, indicator = (form.line for form in group.open)
+    assert activity.pk == disputed.pk
+    assert indicator.value == 10
+    assert [form.line.pk for form in group.folded] == [done.pk]
 
 
-def test_a_page_sent_twice_records_once_with_evidence_and_leads_to_the_next_plan(client, plan):
-    following, activity, prefix = approved_plan()[0], plan.activities.first(), f"i{build.indicator(plan).pk}"
+def test_a_page_sent_twice_records_once_with_evidence(client, plan):
+    activity, prefix = plan.activities.first(), f"i{build.indicator(plan).pk}"
 
     for _time in range(2):
         files = {f"{name}-evidence": SimpleUploadedFile("list.pdf", PDF) for name in (prefix, f"a{activity.pk}")}
-        sent = send(client, plan, row(activity, "70") | {f"{prefix}-value": "۲۲"} | files, act="next")
+        sent = send(client, plan, row(activity, "70") | {f"{prefix}-value": "۲۲"} | files)
 
-    assert sent.url == f"{url(following)}?as_of=1403-08-20"
+    assert sent.url == f"{url(plan)}?as_of=1403-08-20"
     assert (entries(activity), IndicatorReading.objects.get().value, Evidence.objects.count()) == ([70], 22, 2)
 
 
-def test_a_refused_row_keeps_its_text_and_file_while_the_others_are_recorded(client, plan):
+def test_a_refused_row_keeps_its_text_and_file_and_nothing_is_recorded(client, plan):
     activity, prefix = plan.activities.first(), f"i{build.indicator(plan).pk}"
     reading = {f"{prefix}-note": "Two more", f"{prefix}-evidence": SimpleUploadedFile("list.pdf", PDF)}
 
     page = send(client, plan, row(activity, "70") | reading)
 
-    assert (entries(activity), IndicatorReading.objects.count()) == ([70], 0)
+    assert (entries(activity), IndicatorReading.objects.count()) == ([], 0)
     assert [text for text in ("Enter the value so far.", "Two more", "list.pdf") if text not in page.text] == []
 
 
@@ -86,7 +88,11 @@ def test_an_activity_added_after_the_chosen_date_is_not_dropped_silently(client,
 
     page = send(client, plan, row(added, "70", narrative="Typed"), as_of="2024-11-01")
 
-    assert ("not in the version" in page.text, "Typed</textarea>" in page.text, entries(added)) == (True, True, [])
+    assert ("take no report on this date" in page.text, "Typed</textarea>" in page.text, entries(added)) == (
+        True,
+        True,
+        [],
+    )
 
 
 def test_a_plan_stopped_meanwhile_gives_the_text_back_and_then_opens_on_its_last_day(client, plan):

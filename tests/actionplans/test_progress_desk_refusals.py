@@ -18,7 +18,7 @@ from tests.actionplans.build_desk import (
     approved_plan,
     dated_plan,
     entries,
-    line_of,
+    form_of,
     plan_url,
     problems,
     row,
@@ -39,13 +39,12 @@ def test_a_row_in_error_loses_neither_itself_nor_the_others(client, facilitator)
     response = save(client, row(first, "60"), row(second, "۱۰۱", narrative="چهار جلسه"), row(third, "70"))
 
     assert response.status_code == 422
-    assert [entries(one) for one in (first, second, third)] == [[Decimal("60")], [], [Decimal("70")]]
+    assert [entries(one) for one in (first, second, third)] == [[], [], []]
     assert problems(response) == {2: [NUMBER]}
-    form = line_of(response, second).form
+    form = form_of(response, second)
     assert (form["percent"].value(), form["narrative"].value()) == ("۱۰۱", "چهار جلسه")
-    assert "۲ ردیف برای" in response.content.decode()
-    assert line_of(response, first).form["percent"].value() is None
-    assert line_of(response, first).reported == Decimal("60")
+    assert form_of(response, first)["percent"].value() == "60"
+    assert form_of(response, third)["percent"].value() == "70"
 
 
 def test_what_is_no_percent_is_refused_in_its_row(client, facilitator):
@@ -74,7 +73,7 @@ def test_who_is_behind_may_give_the_reasons_in_english_too(client, facilitator):
     build.entry(done, 100, as_of=build.APPROVAL_DAY)
     client.force_login(facilitator)
     shown = client.get(f"{plan_url()}?as_of=1403-06-31")
-    assert [("obstacle_en" in line_of(shown, one).form.fields) for one in (first, done)] == [True, False]
+    assert [("obstacle_en" in form_of(shown, one).fields) for one in (first, done)] == [True, False]
     why = {"obstacle": "بودجه نرسید", "corrective_action": "نامه به استانداری"}
 
     save(client, row(first, "20", **why, obstacle_en="No budget."))
@@ -93,8 +92,7 @@ def test_more_than_ten_points_behind_the_plan_needs_obstacle_and_action(client, 
     response = save(client, row(first, "40.95"), row(second, "40.97"))
 
     assert problems(response) == {1: [BOTH_BOXES]}
-    assert list(line_of(response, first).errors) == ["obstacle", "corrective_action"]
-    assert entries(second) == [Decimal("40.97")]
+    assert list(form_of(response, first).errors) == ["obstacle", "corrective_action"]
     save(client, row(first, "40.95", obstacle="بودجه نرسید", corrective_action="نامه به استانداری"), key="two")
     assert list(first.entries.values_list("obstacle", "corrective_action")) == [("بودجه نرسید", "نامه به استانداری")]
 
@@ -106,7 +104,7 @@ def test_a_fall_asks_why_in_its_row(client, facilitator):
 
     response = save(client, row(activity, "55", before.pk))
 
-    assert list(line_of(response, activity).errors) == ["fall_reason"]
+    assert list(form_of(response, activity).errors) == ["fall_reason"]
     save(client, row(activity, "55", before.pk, fall_reason="پنج پرونده کنار گذاشته شد."), key="two")
     assert entries(activity) == [Decimal("60"), Decimal("55")]
 
@@ -126,7 +124,7 @@ def test_a_day_that_cannot_be_keeps_all_that_was_typed(client, facilitator, case
             assert entries(activity) == []
             assert refusal in response.context["dates"].errors["as_of"][0]
             assert response.context["dates"].errors["as_of"][0]
-            assert line_of(response, activity).form["percent"].value() == "60"
+            assert form_of(response, activity)["percent"].value() == "60"
 
 
 def test_tomorrow_cannot_be_reported(client, facilitator):
@@ -153,7 +151,7 @@ def test_a_locked_month_names_the_first_open_day(client, facilitator, staff):
         "کارکنان می‌توانند ماه را در صفحه «ثبت پیشرفت» بازگشایی کنند."
     )
     assert entries(activity) == []
-    assert line_of(response, activity).form["percent"].value() == "60"
+    assert form_of(response, activity)["percent"].value() == "60"
     assert save(client, row(activity, "60"), as_of="1403/07/01", key="two").status_code == 302
     assert list(activity.entries.values_list("as_of", flat=True)) == [dt.date(2024, 9, 22)]
 
@@ -161,12 +159,12 @@ def test_a_locked_month_names_the_first_open_day(client, facilitator, staff):
 def test_a_month_that_is_locked_at_the_very_moment_is_refused_in_the_row(client, facilitator, staff, monkeypatch):
     plan, (activity,) = approved_plan()
     client.force_login(facilitator)
-    monkeypatch.setattr("actionplans.admin.desks.plan_progress.open_days", lambda year: [(year.start, year.end)])
+    monkeypatch.setattr("actionplans.admin.desks.progress_dates.open_days", lambda year: [(year.start, year.end)])
     MonthLock.objects.create(year=plan.year, month=6, by=staff)
 
     response = save(client, row(activity, "60"))
 
-    assert list(line_of(response, activity).errors) == ["__all__"]
+    assert list(form_of(response, activity).errors) == ["__all__"]
     assert entries(activity) == []
 
 
@@ -180,24 +178,25 @@ def test_a_newer_entry_since_the_page_was_opened_shows_both_and_asks(client, fac
 
     assert entries(other) == [Decimal("60")]
     assert entries(clash) == [Decimal("50"), Decimal("62")]
-    line = line_of(response, clash)
-    assert (line.conflict, line.typed, line.form["seen"].value()) == (theirs, "65", str(theirs.pk))
+    form = form_of(response, clash)
+    assert (form.conflict, form.typed, form["seen"].value()) == (theirs, "65", str(theirs.pk))
     text = response.content.decode()
     assert "مقدار ۶۲٪ را ثبت کرده است" in text
     assert "شما ۶۵ را وارد کرده‌اید" in text
-    save(client, row(clash, "65", theirs.pk), key="two")
+    assert form["narrative"].value() == "از نادر"
+    save(client, row(clash, "65", theirs.pk, shown=form["shown"].value()), key="two")
     assert entries(clash) == [Decimal("50"), Decimal("62"), Decimal("65")]
 
 
-def test_the_same_post_twice_writes_once_and_refuses_twice(client, facilitator):
-    _plan, (first, second, falling) = approved_plan("50", "30", "20")
+def test_the_same_post_twice_writes_once_and_asks_twice(client, facilitator):
+    _plan, (first, falling) = approved_plan("50", "50")
     before = build.entry(falling, Decimal("60"), as_of=build.APPROVAL_DAY)
     client.force_login(facilitator)
-    rows = [row(first, "60", narrative="یک"), row(second, "101"), row(falling, "55", before.pk)]
+    rows = [row(first, "60", narrative="یک"), row(falling, "55", before.pk)]
 
     answers = [save(client, *rows) for _time in range(2)]
 
-    assert [list(problems(answer)) for answer in answers] == [[2, 3], [2, 3]]
+    assert [list(problems(answer)) for answer in answers] == [[2], [2]]
     assert (entries(first), entries(falling)) == ([Decimal("60")], [Decimal("60")])
 
 
@@ -208,7 +207,7 @@ def test_the_same_page_sent_again_with_another_value_is_no_repetition(client, fa
 
     response = save(client, row(activity, "70"))
 
-    assert line_of(response, activity).conflict.percent == Decimal("60")
+    assert form_of(response, activity).conflict.percent == Decimal("60")
     assert entries(activity) == [Decimal("60")]
 
 
@@ -234,10 +233,10 @@ def test_a_forbidden_file_is_refused_in_its_row(client, facilitator):
     response = save(client, *rows, row(other, "70"))
 
     for activity, name in zip(activities, files, strict=True):
-        assert list(line_of(response, activity).errors) == ["evidence"], name
-        assert line_of(response, activity).errors["evidence"][0].startswith(f"{name}: ")
+        assert list(form_of(response, activity).errors) == ["evidence"], name
+        assert form_of(response, activity).errors["evidence"][0].startswith(f"{name}: ")
         assert entries(activity) == [], name
-    assert entries(other) == [Decimal("70")]
+    assert form_of(response, other)["percent"].value() == "70"
     assert Evidence.objects.count() == 0
 
 
@@ -248,7 +247,7 @@ def test_a_file_of_30_megabytes_is_refused_in_its_row(client, facilitator):
 
     response = save(client, row(activity, "60", evidence=big))
 
-    assert list(line_of(response, activity).errors) == ["evidence"]
+    assert list(form_of(response, activity).errors) == ["evidence"]
     assert entries(activity) == []
 
 
@@ -256,7 +255,7 @@ def test_a_chosen_file_waits_for_its_row_to_be_completed(client, facilitator):
     _plan, (activity,) = approved_plan()
     client.force_login(facilitator)
     response = save(client, row(activity, "101", evidence=SimpleUploadedFile("برگه.pdf", PDF)))
-    ((token, file),) = line_of(response, activity).form.attached
+    ((token, file),) = form_of(response, activity).attached
     assert "<bdi>برگه.pdf</bdi>" in response.content.decode()
 
     save(client, row(activity, "60", kept=token), key="two")
@@ -269,7 +268,7 @@ def test_a_foreign_or_forged_file_is_not_attached(client, facilitator, staff):
     _plan, (activity,) = approved_plan()
     client.force_login(staff)
     response = save(client, row(activity, "101", evidence=SimpleUploadedFile("برگه.pdf", PDF)))
-    ((token, _file),) = line_of(response, activity).form.attached
+    ((token, _file),) = form_of(response, activity).attached
     client.force_login(facilitator)
 
     save(client, row(activity, "60", kept=[token, "forged", "²", "\0"]), key="two")
@@ -283,10 +282,10 @@ IN_ADDRESS = ["\0", "²", "-1", "9" * 30, "<script>'" * 2_000]  # words and numb
 
 
 def test_nothing_that_is_typed_breaks_the_page(client, facilitator, case):
-    """Each text in a row of its own, all in one post: a row in error keeps no other one back."""
+    """Each text in a row of its own, all in one post."""
     _plan, activities = approved_plan(*["12.5"] * len(HOSTILE))
     client.force_login(facilitator)
-    boxes = ["percent", "same", "narrative", "fall_reason", "obstacle", "corrective_action", "seen", "kept"]
+    boxes = ["percent", "same", "narrative", "fall_reason", "obstacle", "corrective_action", "seen", "kept", "shown"]
 
     for box in boxes:
         with case(box=box):
@@ -302,7 +301,7 @@ def test_nothing_in_the_address_breaks_the_page(client, facilitator, case):
     approved_plan()
     client.force_login(facilitator)
 
-    for name, text in product(["as_of", "show", "plan", "year"], IN_ADDRESS):
+    for name, text in product(["as_of", "show", "plan", "year", "page"], IN_ADDRESS):
         with case(name=name, text=text):
             assert client.get(reverse(PROGRESS), {name: text}).status_code in {200, 404}
 
@@ -313,7 +312,7 @@ def test_show_keeps_what_was_typed_and_writes_nothing(client, facilitator):
 
     response = save(client, row(activity, "60"), act="show", as_of="1403/07/30")
 
-    assert line_of(response, activity).form["percent"].value() == "60"
-    assert line_of(response, activity).errors == {}
+    assert form_of(response, activity)["percent"].value() == "60"
+    assert form_of(response, activity).errors == {}
     assert ProgressEntry.objects.count() == 0
     assert save(client, row(activity), act="show", as_of="1403/07/30").url.endswith("as_of=1403-07-30")

@@ -73,15 +73,15 @@ def confirm(review):
 
 def test_retyping_needs_no_reason(typo, clerk):
     address = f"{desk.plan_url(typo.plan, 'en')}?as_of=1403-06-31"
-    assert "A new value for this date replaces it" in clerk.open(address).text
-    submit_form(clerk.client, address, {f"a{typo.activity_id}-percent": "58"}, button="Send").accepted()
+    assert "A new value for this date replaces the last one" in clerk.open(address).text
+    submit_form(clerk.client, address, {f"a{typo.activity_id}-percent": "58"}, button="Save").accepted()
     assert waiting() == [58]
 
 
 def test_retyping_a_reading_needs_no_note(plan, clerk):
     first = desk.reading(plan, "850")
     address = f"{desk.plan_url(plan, 'en')}?as_of=1403-06-31"
-    submit_form(clerk.client, address, {f"i{first.indicator_id}-value": "580"}, button="Send").accepted()
+    submit_form(clerk.client, address, {f"i{first.indicator_id}-value": "580"}, button="Save").accepted()
     assert IndicatorReading.objects.waiting().get().value == 580
 
 

@@ -1,4 +1,4 @@
-"""What the progress list and the verification page say about incomplete and late reports."""
+"""What the progress table and the verification page say about incomplete and late reports."""
 
 import datetime as dt
 from decimal import Decimal
@@ -18,16 +18,16 @@ AUGUST = dt.date(2024, 8, 1)
 
 
 def notes(page):
-    return [(row.group, row.note) for lead in page.context["leads"] for row in lead.rows]
+    return [(row.group, row.note) for row in page.context["table"].rows]
 
 
-def test_dates_are_short_and_local(desk):
+def test_rows_give_short_dates(desk):
     sent, done = (approved_plan()[1][0] for _plan in range(2))
-    with time_machine.travel(NIGHT):
-        waiting(sent)
-        waiting(done, verified=Decimal(50))
+    waiting(sent)
+    waiting(done, verified=Decimal(50))
     page = desk.get(LIST)
-    assert notes(page) == [("waiting", "Sent 23 Sep"), ("done", "Verified 23 Sep")]
+    assert notes(page) == [("waiting", ""), ("done", "")]
+    assert "21 Sep, awaiting verification" in " ".join(page.text.split())
     assert "21 September" not in page.text
 
 
@@ -38,7 +38,7 @@ def test_closing_a_month_reports_no_plan(desk, staff):
     MonthLock.objects.create(year=plan.year, month=6, by=staff)
     page = desk.get(LIST)
     assert "<b>0 of 2</b>" in page.text
-    assert notes(page)[-1] == ("idle", "1 already reported")
+    assert notes(page)[0] == ("idle", "Not reported; the month is closed")
 
 
 def test_backdated_report_is_not_the_newer_one(supervisor_client):

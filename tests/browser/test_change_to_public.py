@@ -66,7 +66,7 @@ def test_a_newcomer_takes_a_change_from_the_plan_to_the_public(plan, visit, pers
     assert axe(page) == []
     report(hand)
     assert axe(page) == []
-    hand.press("Send", ".send")
+    hand.press("Save", ".send")
 
     browser.sign_in(Client(), person_in("supervisor"))
     hand.press("Dashboard", "#nav-sidebar")

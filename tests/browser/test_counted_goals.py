@@ -77,7 +77,6 @@ def test_a_months_progress_of_forty_activities_is_typed_in_five_minutes(desk_of,
         desk.page.keyboard.press(key)
 
     desk.press("ثبت پیشرفت")
-    desk.press("شروع ثبت")
     press("Control+Enter")
     for number in range(40):
         type_keys("95")

@@ -79,7 +79,7 @@ def test_a_month_is_recorded_from_the_keyboard(visit, client, month, axe):
     page.locator("input.num").first.focus()
     page.keyboard.type("۲۵")
     assert page.locator("[data-fall]").first.is_visible()
-    assert page.locator("[data-obstacle]").first.is_visible()
+    assert page.locator("[name$=-obstacle]").first.is_visible()
     page.keyboard.press("Enter")
     page.keyboard.press("=")
     page.keyboard.type("101")
@@ -88,9 +88,9 @@ def test_a_month_is_recorded_from_the_keyboard(visit, client, month, axe):
     page.wait_for_selector("#errors:focus")
 
     assert axe(page) == []
-    assert page.locator(".report:has([aria-invalid])").count() == 2
-    assert [one.entries.count() for one in activities] == [2, 2, 1, 0]
-    assert page.locator("#tally").inner_text() == "۲ ردیف مقدار جدید دارد."
+    assert page.locator(".progress-row:has([aria-invalid])").count() == 2
+    assert [one.entries.count() for one in activities] == [2, 1, 1, 0]
+    assert page.locator("#tally").inner_text() == "۳ ردیف مقدار جدید دارد."
     page.locator(f"#a{activities[2].pk}-percent").fill("72")
     page.locator(f"#a{activities[0].pk}-percent").fill("")
     page.locator(f"#a{activities[0].pk}-percent").fill("61")

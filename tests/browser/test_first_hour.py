@@ -110,10 +110,9 @@ def start_the_year_and_report(facilitator):
     facilitator.way("Hold a meeting")
     facilitator.press("Approve the year")
     facilitator.dashboard("Record progress")
-    facilitator.press("Start recording")
     facilitator.write("[name$=-percent] >> nth=0", "40")
     facilitator.write("[name$=-narrative] >> nth=0", "Twelve suppliers have been listed.")
-    facilitator.press("Send", ".send")
+    facilitator.press("Save", ".send")
 
 
 def verify(supervisor):

@@ -73,12 +73,11 @@ def publish_plans(owner):
 
 
 def report_progress(owner):
-    for percent in PLANS.values():
-        owner.dashboard("Record progress")
-        owner.press("Start recording")
-        owner.write("[name$=-percent] >> nth=0", percent)
-        owner.write("[name$=-narrative] >> nth=0", "The work has begun.")
-        owner.follow("Send", ".send")
+    owner.dashboard("Record progress")
+    for place, percent in enumerate(PLANS.values()):
+        owner.write(f"[name$=-percent] >> nth={place}", percent)
+        owner.write(f"[name$=-narrative] >> nth={place}", "The work has begun.")
+    owner.follow("Save", ".send")
 
 
 def apply_online(applicant):

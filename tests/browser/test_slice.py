@@ -120,6 +120,7 @@ def record(page, percent, text, evidence=None):
     page.fill(f"#a{activity.pk}-percent", percent)
     page.fill(f"#a{activity.pk}-narrative", text)
     if evidence:
+        page.click(f"#a{activity.pk} .more > summary")
         page.set_input_files(f"#a{activity.pk}-evidence", evidence)
     page.locator(".send [value=save]").click()
     page.wait_for_selector(".messagelist .success")

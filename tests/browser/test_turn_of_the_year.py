@@ -145,15 +145,12 @@ def report(desk, year, figures):
     desk.page.goto("/admin/")
     desk.press("ثبت پیشرفت", f"#year-{year}" if desk.page.locator("[id^=year-]").count() > 1 else ".page-head")
     activities = Activity.objects.filter(plan__year__year=year).order_by("plan__number", "number")
-    desk.press("شروع ثبت")
     for activity, figure in zip(activities, figures, strict=False):
-        if activity.number == 1 and activity.plan.number > 1:
-            desk.press("برنامه", ".send")
         desk.write(f"#a{activity.pk}-percent", figure)
         if figure != "۱۰۰":
             desk.write(f"#a{activity.pk}-obstacle", "پیمانکار دیر آمد")
             desk.write(f"#a{activity.pk}-corrective_action", "در سال تازه به پایان می‌رسد")
-    desk.press("ارسال", ".send")
+    desk.press("ذخیره", ".send")
     assert ProgressEntry.objects.filter(activity__in=activities).count() == len(figures)
 
 
@@ -187,10 +184,9 @@ def what_was_pending_goes_on(facilitator, supervisor):
     facilitator.page.goto("/admin/")
     assert f"{UNPAID}، سال ۱۴۰۳" in facilitator.page.content()
     facilitator.press(f"{RETURNED}، سال ۱۴۰۳")
-    facilitator.press("شروع ثبت")
     assert "برگه حضور پیوست نیست." in facilitator.page.inner_text("#desk")
     facilitator.write("#desk input.num", "۱۰۰")
-    facilitator.press("ارسال", ".send")
+    facilitator.press("ذخیره", ".send")
     verify(supervisor, "۱۴۰۳")
 
     reports = ProgressEntry.objects.filter(activity__plan__year__year=OLD)

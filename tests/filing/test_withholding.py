@@ -218,7 +218,7 @@ def test_copies_go_by_default(desk, work, entry):
 def test_obstacle_is_not_carried_over(entry, facilitator):
     withhold(content=REPORT, row=entry, reason=WHY, by=facilitator)
 
-    assert Sheet(entry.plan.year, DAY, user=facilitator).lines()[0].obstacle == ""
+    assert Sheet(entry.plan.year, DAY, user=facilitator).lines()[0].carried_over("obstacle") == ""
 
 
 def test_lead_reads_the_notice(work, supervisor):

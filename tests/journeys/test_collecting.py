@@ -18,15 +18,15 @@ def test_six_leads_take_four_pages(time_machine):
     build_round(plans=9, leads=6)
 
     clerk = Clerk(User.objects.create_superuser("clerk@example.org", full_name="Clerk"))  # 1: the dashboard
-    clerk.follow("Record progress")  # 2: the list
-    assert "0 of 9 plans reported" in clerk.text
+    clerk.follow("Leads’ sheets")  # 2
+    assert clerk.text.count(": Due") == 9
     links = clerk.page.tree.xpath("//a[normalize-space()='Their sheet']/@href")
     files = [send_back(clerk.page.browser.open(link).content, f"{place}.xlsx") for place, link in enumerate(links)]
     assert len(files) == 6
     clerk.press("Upload and check", {"file": files})  # 3: the preview
-    clerk.press("Import")  # 4: the list again
+    clerk.press("Import")  # 4: the leads again
 
-    assert "9 of 9 plans reported" in clerk.text
+    assert clerk.text.count(": Awaiting verification") == 9
     assert ProgressEntry.objects.waiting().count() == 36
     assert IndicatorReading.objects.waiting().count() == 18
     assert ImportBatch.objects.count() == 1

@@ -54,8 +54,8 @@ def start_third_year(clerk):
 
 
 def finalise_report(clerk):
-    clerk.follow("Dashboard", "Record progress", "Start recording")
-    clerk.press("Send", {"a*-percent": "100", "a*-narrative": "It is done."})
+    clerk.follow("Dashboard", "Record progress")
+    clerk.press("Save", {"a*-percent": "100", "a*-narrative": "It is done."})
     clerk.follow("Dashboard", "Close the year")
     clerk.press("Close the year")
     clerk.follow("Dashboard", "Prepare")

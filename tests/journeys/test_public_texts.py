@@ -85,7 +85,7 @@ def test_imported_lead_becomes_public_contact(desk):
 
 def test_monthly_form_says_so(desk):
     url = reverse("admin:actionplans_actionplan_progress", args=[build_findings.approved_plan().pk])
-    assert "Every text on this page is public once you send it." in desk.get(url).text
+    assert "Every text on this page is public once you save." in desk.get(url).text
 
 
 def test_reading_import_says_so(desk):

@@ -128,9 +128,8 @@ def type_progress(clerk):
     """Also of the plan that has been stopped since."""
     for month, percent in (("December", "40"), ("January", "55")):
         report = {"a*-percent": percent, "a*-narrative": f"Work in {month}."}
-        clerk.follow("Dashboard", "Record progress", f"{month}*", "Start recording")
-        clerk.press("Send and go to plan 2", report)
-        clerk.press("Send", report)
+        clerk.follow("Dashboard", "Record progress", f"{month}*")
+        clerk.press("Save", report)
 
 
 def type_payments(clerk):

@@ -58,6 +58,7 @@ def test_the_progress_desk_writes_the_same_percents(client, facilitator):
     even_year(["100"], ["99.96"])
     client.force_login(facilitator)
 
-    page = shown(client.get(reverse("admin:actionplans_progress_desk"), {"as_of": "1403-12-30", "show": "all"}))
+    url = reverse("admin:actionplans_progress_desk")
+    page = shown(client.get(url, {"as_of": "1403-12-30", "plan": "1"}, follow=True))
 
-    assert "۹۹٫۹٪ به‌روز نشده" in page.text.replace("\u200f", "")
+    assert "۹۹٫۹٪" in page.text.replace("\u200f", "")

@@ -191,10 +191,11 @@ def test_planning_page_shows_late_plans(clerk, plans):
     assert marks == ["15.0 points behind", "30.0 points behind"]
 
 
-def test_monthly_round_gives_the_expected_figure(clerk, plans):
-    cells = texts(clerk, reverse("admin:actionplans_progress_desk"), "//td[contains(@class, 'measure')]")
+def test_progress_table_gives_the_expected_figure(clerk, plans):
+    links = html.fromstring(clerk.get(reverse("admin:actionplans_progress_desk")).text).xpath("//h2/a/@href")
+    headlines = [text for link in links for text in texts(clerk, link, "//div[@class='meta']")]
 
-    assert "20.0% reported, 50.0% expected" in cells
+    assert any("20.0% reported by the secretariat, not verified; 50.0% expected" in text for text in headlines)
 
 
 def test_admin_list_marks_each_plan(clerk, plans):

@@ -13,7 +13,7 @@ from accounts.admin.replaced_forms import lead_to
 from accounts.domain.current_user import signed_in_user
 from accounts.models import User
 from actionplans.admin.desks.progress_groups import plan_rows
-from actionplans.admin.desks.progress_list import may_open
+from actionplans.admin.desks.record_progress import may_open
 from actionplans.admin.desks.sheet import Sheet
 from actionplans.models import IndicatorReading, MonthLock, ProgressEntry
 from actionplans.services import months

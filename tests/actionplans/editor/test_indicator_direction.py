@@ -208,9 +208,9 @@ def test_working_pages_show_a_limit(editor, plan, facilitator, supervisor):
     plan.indicators.update(direction="down", baseline_value=30, measure="active-networks")
     build.reading(plan.indicators.get(), 25)
 
-    for page in (url(plan, "actionplan_progress"), "/en/progress/own/"):
-        [last] = html.fromstring(editor.get(page).text).xpath("//div[p/small='Target at most 20']")
-        assert last.xpath("svg") == [], page
+    assert "Target at most 20" in editor.get(url(plan, "actionplan_progress")).text
+    [last] = html.fromstring(editor.get("/en/progress/own/").text).xpath("//div[p/small='Target at most 20']")
+    assert last.xpath("svg") == []
     for name in ("live", "indicator_changelist"):
         assert "at most 20" in editor.get(reverse(f"admin:actionplans_{name}")).text, name
     editor.force_login(supervisor)

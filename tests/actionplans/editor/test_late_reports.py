@@ -23,7 +23,7 @@ def retitle(editor, plan, answer):
 def report_first_activity(editor, plan):
     url = reverse("admin:actionplans_actionplan_progress", args=[plan.pk], query={"as_of": "1403-07-30"})
     field = f"a{plan.activities.get(number=1).pk}-percent"
-    submit_form(editor, url, {field: "80"}, button="Send").accepted(may_warn=True)
+    submit_form(editor, url, {field: "80"}, button="Save").accepted(may_warn=True)
 
 
 def reported(plan):
