@@ -10,6 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from actionplans import services
+from actionplans.importing.undo import UndoPlans, snapshot
 from actionplans.models import ActionPlan, Activity, BaselineWords, Evidence, PlanProposal, ProgressEntry
 from council.domain.minutes.check import faults
 from council.models import AgendaItem, BallotPaper, Comment, Decision, Meeting, Minutes, Remark, Section
@@ -18,6 +19,7 @@ from filing.uploads import store_file
 from handover.models import AssessmentEvidence
 from ideas.models import Idea
 from market.models import ProcurementCase
+from spreadsheets.importing.undo import record_import
 from tests.actionplans import approved_plan, build_desk, build_money, build_plans, editing
 from tests.council import build_proposals, voting_by_mail
 from tests.council.build_minutes import rich_meeting
@@ -34,6 +36,7 @@ from tests.support.public_pages import open_public
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "cluster")]
 FINAL_NOTE = "The final minutes will show “[…]”"
+REOPEN = "To mask it, reopen them"
 FILE_NOTE = "the public sees it as “[…].pdf”"
 
 
@@ -116,6 +119,7 @@ def test_finalising_minutes(desk):
 
     assert Minutes.objects.get().document["agenda"][0]["text"] == MASKED
     assert not has_number(json.dumps(Minutes.objects.get().document))
+    assert REOPEN not in desk.get(board(meeting)).text
     assert faults() == []
 
 
@@ -124,6 +128,7 @@ def test_final_minutes_keep_their_bytes(desk):
         meeting = rich_meeting(Meeting.State.HELD)
         AgendaItem.objects.update(text=TEXT)
         send(desk, meeting, "move-confirmed")
+    assert REOPEN in desk.get(board(meeting)).text
 
     send(desk, meeting, "move-published")
 
@@ -213,6 +218,19 @@ def test_copying_a_year(desk):
     assert read_stored(copy, "objective") == MASKED
     assert read_stored(copy.activities.get(), "title") == MASKED
     assert copy.contact == TEXT
+
+
+def test_undoing_an_import_of_plans(desk, facilitator):
+    with numbers_allowed():
+        plan = build.plan(year=build_plans.planning_year(), objective=TEXT)
+        changed = [(plan, snapshot(plan))]
+    batch = record_import(UndoPlans("1403"), name="plans.xlsx", by=facilitator, created=[], changed=changed)
+    ActionPlan.objects.update(objective="Imported")
+    url = reverse("admin:actionplans_import", args=[1403])
+
+    submit_form(desk, f"{url}?undo={batch.pk}", {"reason": "Wrong file"}).accepted()
+
+    assert read_stored(plan, "objective") == MASKED
 
 
 def test_editing_another_field_of_a_plan(desk):

@@ -8,9 +8,9 @@ from django.utils.translation import gettext_lazy as _
 from accounts.models import User
 from council.admin.editor.acts import MAY_MOVE
 from council.admin.editor.board import Board
-from council.models import AgendaItem, Meeting
+from council.models import AgendaItem, Meeting, Minutes
 from persian.jalali import today
-from persian.private_numbers import has_mask
+from persian.private_numbers import has_mask, mask_within
 from post.outcome import NOT_SENT, if_sent_lazy
 
 State = Meeting.State
@@ -69,18 +69,33 @@ def next_steps(board: Board, user: User) -> list[Step]:
 
 
 def warning_for(board: Board, state: State) -> str:
+    if state == State.PUBLISHED:
+        return warn_of_finalised_numbers(board)
     if state != State.CONFIRMED:
         return ""
     return " ".join(filter(None, [name_undecided_items(board), explain_masks(board)]))
 
 
-def explain_masks(board: Board) -> str:
+def shows_mask(board: Board) -> bool:
     texts = [cell.value for cell in board.cells]
     seats = [line.seat for line in board.seats]
     decisions = [one.decision for line in board.items for one in line.decisions]
-    if not has_mask([texts, seats, decisions]):
+    return has_mask([texts, seats, decisions])
+
+
+def explain_masks(board: Board) -> str:
+    return str(_("The final minutes will show “[…]” in place of each private number.")) if shows_mask(board) else ""
+
+
+def warn_of_finalised_numbers(board: Board) -> str:
+    """Minutes that an earlier release finalised keep their numbers, although the editor shows masks."""
+    minutes = Minutes.objects.filter(meeting=board.meeting).first() if shows_mask(board) else None
+    if minutes is None:
         return ""
-    return str(_("The final minutes will show “[…]” in place of each private number."))
+    parts = [minutes.document[name] for name in ("attendance", "agenda", "action_items")]
+    if mask_within(parts) == parts:
+        return ""
+    return str(_("The final minutes contain a private number. To mask it, reopen them and finalise them again."))
 
 
 def name_undecided_items(board: Board) -> str:
