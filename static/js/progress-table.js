@@ -46,7 +46,7 @@
 
     const falls = value !== null && value < Number(row.dataset.floor);
     const fall = row.querySelector("[data-fall]");
-    const isFallAsked = fall.querySelector("textarea").value || fall.querySelector(".err") || row.querySelector(".fall");
+    const isFallAsked = fall.querySelector("textarea").value || row.querySelector(".fall, [data-fall] .err");
     fall.classList.toggle("shown", falls || Boolean(isFallAsked));
 
     const republishes = isFilled(box) && Boolean(row.querySelector(".carried"));
