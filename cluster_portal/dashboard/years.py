@@ -35,6 +35,11 @@ class YearSummary:
     headline: Headline
     plans: list[PlanLine]
 
+    @property
+    def has_sheets(self) -> bool:
+        """Whether there are lead institutions to collect progress from."""
+        return self.year.state == ProgramYear.State.RUNNING and any(line.plan.lead_id for line in self.plans)
+
 
 @dataclass(frozen=True)
 class Budget:
