@@ -6,11 +6,12 @@ A report that leaves one blank changes nothing, because leads leave a sheet's ce
 import datetime as dt
 from typing import Any
 
-from django.db.models import JSONField, OuterRef, QuerySet, Subquery
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.db.models.functions import JSONObject
 
 from actionplans.models import Activity, ProgressEntry
 from core.db.subqueries import annotations_compiled_daily
+from persian.fields import QuotingJSONField
 
 Report = dict[str, Any]
 REASONS = ("obstacle", "corrective_action")
@@ -71,7 +72,7 @@ def obstacle_columns(day: dt.date) -> QuerySet[Any]:
     columns = {}
     for name in REASONS:
         row = JSONObject(**{field: field for field in ("pk", "as_of", name, f"{name}_en")})
-        columns[name] = Subquery(reports_naming(name, day).values(row=row)[:1], output_field=JSONField())
+        columns[name] = Subquery(reports_naming(name, day).values(row=row)[:1], output_field=QuotingJSONField())
     return Activity.objects.annotate(**columns)
 
 
