@@ -377,3 +377,15 @@ def test_colleagues_open_draft_keeps_her_answers(office, url):
     erase(office, url)
 
     assert reread(draft).payload == {"contacts": {"contact_person": [""], "contact_phone": [""]}, "who": payload["who"]}
+
+
+@pytest.mark.parametrize(("greeting", "state"), [("Dear Reza,", "dropped"), ("Dear Rezaei,", "waiting")])
+def test_only_his_whole_name_empties_a_message(office, url, greeting, state):
+    firm = employ(office, contact_person="Reza")
+    letter = send_later(
+        channel="mail", to="ali@example.org", subject="", body=greeting, key="k", facts={"firm": firm.pk}
+    )
+
+    erase(office, url)
+
+    assert reread(letter).state == state
