@@ -1,9 +1,12 @@
 """Weights that follow from a change need no typing, and count as one change."""
 
+from unittest.mock import Mock
+
 import pytest
 import time_machine
 
 from actionplans.models import ActionPlan, PlanProposal
+from actionplans.services import redrafting
 from council.services import settle_decision
 from tests.actionplans.approved_plan import adopt, hold, pending, running_plan
 from tests.actionplans.editing import amend, confirm, edit, elements, groups, new_row, submit, text_of
@@ -140,3 +143,13 @@ def test_papers_keep_every_line(editor, plan):
 
     for change in ("60% to 30%", "40% to 70%", "50% to 40%", "24%", "12%"):
         assert change in text
+
+
+def test_motion_is_not_redrafted_for_each_plan(editor, plan, monkeypatch):
+    amend(editor, plan, weight="45")
+    draft_motion = Mock(wraps=redrafting.draft_motion)
+    monkeypatch.setattr(redrafting, "draft_motion", draft_motion)
+
+    amend(editor, plan, weight="40")
+
+    assert draft_motion.call_count == 6  # before and after its own change, the old weights and the new ones
