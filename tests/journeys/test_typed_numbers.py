@@ -110,16 +110,17 @@ def test_assessment(supervisor_client, name):
     assert marked(submit_form(supervisor_client, reverse("admin:handover_assess_list"), values)) == [TEXT]
 
 
-def test_leads_sheet_marks_each_spelling(facilitator, case):
+@pytest.mark.parametrize("spelling", SPELLINGS, ids=["spaced", "slashed", "bracketed", "bare"])
+def test_leads_sheet_marks_each_spelling(facilitator, spelling):
     plan = build_year()
     clerk = Browser(facilitator, lambda: None)
-    for spelling in SPELLINGS:
-        with case(spelling=spelling):
-            page = collect(clerk, filled(clerk, plan.lead, Survey=[20, spelling], Fair=[30, "Landline 061-33334444"]))
-            assert marked(page) == [spelling]
-            assert CHECKED in page.text
-            press_import(page)
-            assert not ProgressEntry.objects.exists()
+    page = collect(clerk, filled(clerk, plan.lead, Survey=[20, spelling], Fair=[30, "Landline 061-33334444"]))
+    assert marked(page) == [spelling]
+    assert CHECKED in page.text
+
+    press_import(page)
+
+    assert not ProgressEntry.objects.exists()
 
 
 def test_plan_import_refuses_one(desk):
