@@ -99,10 +99,11 @@ def test_double_submit_records_one(plan, office, change):
     assert AMENDMENTS.count() == 1
 
 
-def test_review_asks_for_other_weights(plan, office):
+def test_other_weights_follow_unless_typed(plan, office):
     review = review_from_paper(office, plan, weight="70")
-    assert "would total 110" in confirm(office, review, **minutes()).text
-    confirm(office, review, **minutes(), **{f"weight_{ActionPlan.objects.get(number=2).pk}": "30"})
+    typed = {f"weight_{ActionPlan.objects.get(number=2).pk}": "41"}
+    assert "would total 111" in confirm(office, review, **minutes(), **typed).text
+    confirm(office, review, **minutes())
     assert weights(ActionPlan.objects) == [70, 30]
 
 
