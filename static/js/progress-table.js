@@ -74,6 +74,7 @@
   form.addEventListener("input", ({ target }) => {
     const row = target.closest(ROW);
     if (!row) return;
+    if (target.matches(".more textarea")) row.querySelector(".carried")?.remove(); // the boxes now say what holds
     const box = row.querySelector(".num");
     const tick = findTick(row);
     if (target === tick && tick.checked) box.value = "";

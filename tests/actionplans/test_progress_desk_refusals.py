@@ -271,7 +271,8 @@ def test_a_foreign_or_forged_file_is_not_attached(client, facilitator, staff):
     ((token, _file),) = form_of(response, activity).attached
     client.force_login(facilitator)
 
-    save(client, row(activity, "60", kept=[token, "forged", "²", "\0"]), key="two")
+    assert save(client, row(activity, "60", kept=["forged", "²", "\0"]), key="two").status_code == 422
+    save(client, row(activity, "60", kept=token), key="three")
 
     assert entries(activity) == [Decimal("60")]
     assert Evidence.objects.count() == 0

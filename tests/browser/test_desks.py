@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from actionplans.models import MonthLock, ProgressEntry, Verification
+from actionplans.models import MonthLock, Verification
 from tests.actionplans.build_desk import (
     PDF,
     PROGRESS,
@@ -100,7 +100,7 @@ def test_a_month_is_recorded_from_the_keyboard(visit, client, month, axe):
     page.locator(".send .primary").click()
     page.wait_for_selector(".messagelist .success")
     assert [one.entries.count() for one in activities] == [3, 2, 2, 0]
-    assert ProgressEntry.objects.latest("pk").evidence.count() + activities[0].entries.first().evidence.count() == 1
+    assert activities[0].entries.first().evidence.get().caption == "sheet.pdf"
 
 
 def test_from_anywhere_in_a_row_the_keyboard_goes_on_to_the_next_value(visit, client, month):

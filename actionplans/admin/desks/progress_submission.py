@@ -5,10 +5,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from django.http import HttpRequest
+from django.utils.translation import gettext as _
 
 from actionplans.admin.desks.progress_table import Table, build_form
 from actionplans.admin.desks.sent import AnswerForm, answer_forms, with_taken
-from actionplans.forms.desks.attachments import keep_files, kept_files
+from actionplans.forms.desks.attachments import KEPT_FILE, keep_files, kept_files
 from actionplans.forms.desks.progress_rows import ProgressRowForm, is_filled, is_reason_emptied, read_typed
 from actionplans.models import Activity, Indicator
 
@@ -57,6 +58,8 @@ def read_submission(request: HttpRequest, table: Table) -> Submission:
     rows = [build_form(line, data) for line in touched]
     for form in rows:
         keep_files(form, request.FILES.getlist(form.add_prefix("evidence")), by=request.user)
+        if not all(map(KEPT_FILE.key, data.getlist(form.add_prefix("kept")))):  # the page was open for over a day
+            form.refused_files.append(_("A file that you chose earlier has expired. Choose it again."))
     stranded = read_stranded(request, filled - table.lines.keys())
     return Submission(rows, answer_forms(data, table.sheet.sent), stranded)
 

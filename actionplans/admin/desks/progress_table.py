@@ -46,6 +46,22 @@ class Group:
             (self.folded if line.is_folded and not needs_attention else self.open).append(form)
 
 
+@dataclass
+class Page:
+    groups: list[Group] = field(default_factory=list)
+
+    @property
+    def size(self) -> int:
+        return sum(len(group.lines) for group in self.groups)
+
+    @property
+    def numbers(self) -> list[int]:
+        return [group.row.plan.number for group in self.groups]
+
+    def count_to_report(self) -> int:
+        return sum(group.row.group in ("due", "returned") for group in self.groups)
+
+
 class Table:
     """``plan``: the only one to list. ``lines``: the rows that the plans have on the day, by prefix."""
 
@@ -68,22 +84,21 @@ class Table:
     def takes_reports(self) -> bool:
         return is_in_spans(self.sheet.as_of, self.spans) and self.sheet.user.has_perm("actionplans.record_progress")
 
-    def paginate(self) -> list[list[Group]]:
-        pages: list[list[Group]] = [[]]
-        size = 0
-        for group in self.groups if self.takes_reports else ():
-            if pages[-1] and size + len(group.lines) > ROWS_ON_A_PAGE:
-                pages.append([])
-                size = 0
-            pages[-1].append(group)
-            size += len(group.lines)
-        return pages if self.takes_reports else [self.groups]
+    def paginate(self) -> list[Page]:
+        if not self.takes_reports:
+            return [Page(self.groups)]
+        pages = [Page()]
+        for group in self.groups:
+            if pages[-1].groups and pages[-1].size + len(group.lines) > ROWS_ON_A_PAGE:
+                pages.append(Page())
+            pages[-1].groups.append(group)
+        return pages
 
-    def build_page(self, page: Collection[Group], submitted: Collection[ProgressRowForm]) -> list[Group]:
+    def build_page(self, page: Page, submitted: Collection[ProgressRowForm]) -> list[Group]:
         """Another date may have moved a plan to another page, and what was typed for it must stay in sight."""
         typed_plans = {form.plan.pk for form in submitted}
         by_prefix = {form.prefix: form for form in submitted}
-        groups = [group for group in self.groups if group in page or group.row.plan.pk in typed_plans]
+        groups = [group for group in self.groups if group in page.groups or group.row.plan.pk in typed_plans]
         for group in groups:
             if self.takes_reports or group.row.plan.pk in typed_plans:
                 group.build_forms(by_prefix)
