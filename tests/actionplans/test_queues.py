@@ -37,7 +37,7 @@ def plan(facilitator):
 def listed(context):
     """The numbers of the activities on the progress desk or in their list."""
     if "leads" in context:
-        [plan] = [row for lead in context["leads"] for row in lead.rows if row.group == "returned"]
+        [plan] = [row for row in context["table"].rows if row.group == "returned"]
         return sorted(ProgressEntry.objects.get(pk=entry["pk"]).activity.number for entry in plan.returned)
     return [row.number for row in context["cl"].result_list]
 

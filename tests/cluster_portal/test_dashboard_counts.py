@@ -27,7 +27,7 @@ ROLES = ["staff", "facilitator", "supervisor", "administrator"]
 
 
 def progress_rows(page, url):
-    rows = [row for lead in page["leads"] for row in lead.rows]
+    rows = page["table"].rows
     if "show=" not in url.query:
         return sum(row.group == "due" for row in rows)
     return sum(row.sent if "show=sent" in url.query else len(row.returned) for row in rows)
