@@ -36,7 +36,7 @@ def plan(facilitator):
 
 def listed(context):
     """The numbers of the activities on the progress desk or in their list."""
-    if "table" in context:
+    if "groups" in context:
         [plan] = [row for row in context["table"].rows if row.group == "returned"]
         return sorted(ProgressEntry.objects.get(pk=entry["pk"]).activity.number for entry in plan.returned)
     return [row.number for row in context["cl"].result_list]
