@@ -9,7 +9,8 @@ from actionplans.models import Funding
 from filing.same_payment import Entry, Ledger
 from persian.digits import to_latin
 
-SHORTEST_REFERENCE = 5  # digits, within a sentence: a shorter number may be a year or an instalment
+# In a sentence, a number without such a word may be the payer's account, a year or an instalment.
+LABELLED = re.compile(r"(?:پیگیری|رهگیری|فیش|سند|مرجع|ارجاع|\bref(?:erence)?)\D{0,8}\d", re.IGNORECASE)
 NOTE_SEPARATOR = "؛ "
 
 
@@ -19,10 +20,9 @@ def read_numbers(text: str) -> set[str]:
 
 
 def has_reference(note: str) -> bool:
-    """Whether it has a long number, or a cell that is only a number."""
+    """Whether it has a cell that is only a number, or a number that it calls a reference."""
     has_bare_number = any(to_latin(cell).isdecimal() for cell in note.split(NOTE_SEPARATOR))
-    numbers = read_numbers(note)
-    return bool(numbers) and (has_bare_number or max(map(len, numbers)) >= SHORTEST_REFERENCE)
+    return bool(read_numbers(note) and (has_bare_number or LABELLED.search(note)))
 
 
 class RecordedPayments:

@@ -122,6 +122,20 @@ def test_reference_on_two_lines_is_asked_about(desk):
     assert subjects(Wizard(desk, "payments", [[*HEADS, "شماره سند"], [3, "1403/04/15", AMOUNT, "412"]])) == {"word"}
 
 
+def test_voucher_of_another_plan_is_asked_about(desk):
+    type_payment(note="412")
+
+    assert subjects(Wizard(desk, "payments", [[*HEADS, "شماره سند"], [3, "1403/04/15", AMOUNT, "412"]])) == {"word"}
+
+
+@pytest.mark.parametrize(("text", "asked"), [("پایا، کد پیگیری ۷۷۰۱", set()), ("از حساب 0105566778899", {"word"})])
+def test_description_must_call_it_a_reference(desk, text, asked):
+    row = ["1403/04/16", text, "", AMOUNT, ""]
+    settle(upload(desk, row), word="103").write()
+
+    assert subjects(upload(desk, row)) == asked
+
+
 def test_reversed_transfer_needs_its_line(desk):
     settle(upload(desk, TRANSFER), word="103").write()
     reverse(desk, Payment.objects.get())
