@@ -1,24 +1,18 @@
 """What firms, their applications and their enquiries hold about a person."""
 
-from collections import defaultdict
 from collections.abc import Iterator
 from functools import partial
 from operator import attrgetter
-from typing import Any
 
 from django.db.models import Q, QuerySet
-from django.utils.translation import gettext_lazy as _
 
-from accounts.models import User
 from accounts.registries.personal_records import Person, PersonalRecord, blank_letters, list_by_contact
 from accounts.services.drafts import delete_drafts
-from members.domain.contacts import as_written, find_bearers, paused_addresses
+from members.domain.contacts import as_written
+from members.hooks.contact_records import EDIT, list_contacts, list_public_phones
 from members.models import Enquiry, Firm, RegistrationDraft, RepresentativeInvitation
-from members.services.contact_erasure import erase_details
 from members.services.erasure import erase_record, is_erasable
 from post.models import Message
-
-EDIT = "members.change_firm"
 
 
 def find_records(person: Person) -> Iterator[PersonalRecord]:
@@ -29,6 +23,7 @@ def find_records(person: Person) -> Iterator[PersonalRecord]:
             yield describe_producer(person, firm)
         if not is_own:
             yield from list_contacts(person, firm)
+            yield from list_public_phones(person, firm)
     # A producer's own enquiries, invitations and drafts go with its record.
     of_others = ~Q(firm__in=person.producers)
     yield from list_by_contact(
@@ -70,52 +65,8 @@ def describe_producer(person: Person, firm: Firm) -> PersonalRecord:
         is_linked=is_own,
         messages=Q(facts__firm=firm.pk) if is_own else Q(facts__firm=firm.pk, to=firm.contact_mobile, owner=None),
         title=firm.tracking_code,
-        permission=EDIT,
+        permissions=(EDIT,),
     )
-
-
-def list_contacts(person: Person, firm: Firm) -> Iterator[PersonalRecord]:
-    """One record for each name in the firm's contact, now or earlier, that is the person's or has their address.
-
-    At the person's own firm, an address that stood beside theirs under their name counts as theirs.
-    """
-    is_own_firm = firm.pk in person.firm_ids
-    paused = {address for user in person.accounts if is_own_firm for address in find_paused(firm, user)}
-    wanted = person.addresses | paused.difference(*list_other_addresses(person, firm))
-    if firm.is_producer:
-        wanted -= {firm.contact_mobile}
-    addresses_by_name: dict[str, list[str]] = defaultdict(list)
-    for detail, name in find_bearers(firm).items():
-        if detail in wanted:
-            addresses_by_name[name].append(detail)
-        elif is_own_firm and person.is_named(name):
-            addresses_by_name.setdefault(name, [])
-    for name, addresses in addresses_by_name.items():
-        yield PersonalRecord(
-            firm,
-            name or ("" if is_own_firm else firm.name),
-            addresses,
-            partial(erase_contact, person, firm, name, addresses),
-            is_linked=is_own_firm and person.is_named(name),
-            messages=Q(facts__firm=firm.pk, to__in=addresses, owner=None),
-            kind=_("Firm’s contact"),
-            title=str(firm),
-            permission="" if is_own_firm else EDIT,
-        )
-
-
-def erase_contact(person: Person, firm: Firm, name: str, addresses: list[str]) -> None:
-    names = {name} - {""}
-    erase_details(firm=firm, names=names, addresses=set(addresses), shared=person.kept_addresses, by=person.by)
-
-
-def find_paused(firm: Firm, user: User) -> set[str]:
-    is_representative = firm.representatives.filter(user=user).exists()
-    return paused_addresses(firm, leaver=user) if is_representative else set()
-
-
-def list_other_addresses(person: Person, firm: Firm) -> QuerySet[Any]:
-    return firm.representatives.exclude(user__in=person.accounts).values_list("user__email", "user__mobile")
 
 
 def applicant_name(draft: RegistrationDraft) -> str:

@@ -1,6 +1,7 @@
 """What the page that erases a person shows, and what it takes where Reza and Mina share the office's mobile."""
 
 import pytest
+from django.contrib.auth.models import Permission
 from django.test import Client
 from django.urls import reverse
 
@@ -175,7 +176,7 @@ def test_reviewers_texts_stay(office, url):
     assert reread(review).message == "The firm has closed."
 
 
-@pytest.mark.parametrize(("name", "left"), [("Reza", ""), ("Mina", f"Office, {PHONE}")])
+@pytest.mark.parametrize(("name", "left"), [("Reza", "Office, […]"), ("Mina", f"Office, {PHONE}")])
 def test_plans_contact_line_follows(office, url, name, left):
     plan = build.plan(contact=f"Office, {PHONE}")
     colleague.enquiry(office, name)
@@ -389,3 +390,15 @@ def test_only_his_whole_name_empties_a_message(office, url, greeting, state):
     erase(office, url)
 
     assert reread(letter).state == state
+
+
+def test_editing_firms_gives_no_right_to_seats(office):
+    firm = build_firms.producer("Ali", state="left", contact_phone=PHONE)
+    colleague.seat(office, "Mina")
+    colleague.institution_contact(office, "Mina")
+    editor = build.user(is_staff=True)
+    editor.user_permissions.set(Permission.objects.filter(codename__in=["view_firm", "change_firm"]))
+
+    ticks = list_ticks(sign_in_as(editor), reverse("admin:members_firm_action", args=[firm.pk, "erase"]))
+
+    assert [label for label in ticks if "Mina" in label] == []

@@ -168,11 +168,26 @@ def test_partial_totals_say_so(staff, treasurer, charge):
 
 def test_erasure_names_the_refund(administrator):
     learner = pay(enrolled(), 900).subject.learner
-    learner.user = build.user()
+    learner.user = build.user(learner.full_name)
     learner.save()
 
     for name, row in [("trainings_learner_erase", learner), ("accounts_user_pseudonymise", learner.user)]:
         assert "Refund due: 900 rials" in open_page(administrator, f"admin:{name}", row.pk).text
+
+
+def test_ticked_learners_refund_is_shown_first(administrator):
+    learner = pay(enrolled(), 900).subject.learner
+    learner.user = build.user("Reza")
+    learner.save()
+    page = open_page(administrator, "admin:accounts_user_pseudonymise", learner.user.pk)
+    assert "Refund due" not in page.text
+
+    page = page.form("name").submit({"name": "Reza", "confirmed": page.tree.xpath("//input[@name='confirmed']/@value")})
+
+    assert "Refund due: 900 rials" in page.text
+    page.form("name").submit().accepted()
+    learner.refresh_from_db()
+    assert learner.is_removed
 
 
 def test_producer_erasure_names_the_debt(staff):
