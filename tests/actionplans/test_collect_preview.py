@@ -18,6 +18,7 @@ from tests.actionplans.progress_files import (
 )
 from tests.simulation.browser import Browser
 from tests.support import build
+from tests.support.private_numbers import numbers_allowed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("english", "plan")]
 DAY = dt.date(2024, 9, 21)
@@ -193,7 +194,8 @@ def test_inherited_text_can_be_removed(clerk, union, cleaned):
 
 
 def test_edited_text_loses_its_translation(clerk, union, survey):
-    build.entry(survey, 40, as_of=DAY, obstacle="تلفن", obstacle_en="Call 09161234567")
+    with numbers_allowed():
+        build.entry(survey, 40, as_of=DAY, obstacle="تلفن", obstacle_en="Call 09161234567")
     page = collect(clerk, filled(clerk, union, Survey=[50]))
     confirm(page, {boxes(page, "obstacle")[0]: "بودجه"})
     assert ProgressEntry.objects.waiting().get().obstacle_en == ""
