@@ -101,10 +101,10 @@ def test_withheld_text_is_not_inherited(typo, report, supervisor):
     assert report(58).narrative == ""
 
 
-def test_cleared_obstacle_stays_cleared(report, plan, facilitator):
+def test_cleared_obstacle_stays_cleared(report, plan):
     report(85, obstacle="No hall", corrective_action="Rent one")
     report(58)
-    assert obstacles(plan, facilitator) == []
+    assert obstacles(plan) == []
 
 
 def test_fall_from_an_earlier_day_needs_a_reason(report):
