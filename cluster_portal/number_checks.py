@@ -49,7 +49,7 @@ def in_plan(label: str, condition: Q) -> Editable:
 
 
 def in_meeting(label: str, meeting: str) -> Editable:
-    is_open = Q(**{f"{meeting}__state__in": Meeting.OPEN})  & ~Q(**{f"{meeting}__number": Meeting.BETWEEN})
+    is_open = Q(**{f"{meeting}__state__in": Meeting.OPEN}) & ~Q(**{f"{meeting}__number": Meeting.BETWEEN})
     return Editable(label, CHANGE_MEETING, page_for("admin:council_meeting_board", meeting), is_open)
 
 
