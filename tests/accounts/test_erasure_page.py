@@ -402,3 +402,13 @@ def test_editing_firms_gives_no_right_to_seats(office):
     ticks = list_ticks(sign_in_as(editor), reverse("admin:members_firm_action", args=[firm.pk, "erase"]))
 
     assert [label for label in ticks if "Mina" in label] == []
+
+
+def test_demo_takes_the_name_that_it_shows(office, url, settings):
+    settings.DEMO = True
+    office.reza.full_name = "رویا نمونه‌پیشه"
+    office.reza.save()
+
+    submit_form(office.admin, url, {"name": "Roya Nemunepisheh"}).accepted()
+
+    assert reread(office.reza).is_pseudonym
