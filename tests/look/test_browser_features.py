@@ -35,6 +35,10 @@ REDUNDANT = {
     ".grade:has(:checked)",
     ".ideas__grades label:has(:checked)",
     ".plan-rows tbody:has([name$=-DELETE]:checked) :is(input:not([type=checkbox]), select, textarea)",
+    # these only hide: without them, a row of the progress table shows everything from the start
+    ".progress-row:not(:has(.num:not(:placeholder-shown), .new :checked)) > .words small",
+    ".progress-row:has(> .more[open]) > .words .carried",
+    ".progress-row:not(.typed, :has(.num:not(:placeholder-shown), .new :checked, .more[open])) > :is(.words, .more)",
     # conditional-fields.js
     '.reg__form:has([value="producer"]:checked) [data-only]',
     '.reg__form:has([value="company"]:checked) [data-only="guild"]',
