@@ -1,8 +1,11 @@
-"""Whose a firm's contact is, when Reza's account at the office's mobile is erased."""
+"""Whose a firm's contact is, when Reza's account at the office's mobile is erased or removed."""
 
 import pytest
 from django.urls import reverse
 
+from members.domain.contacts import current_contact
+from members.models import RegistrationDraft
+from members.services.colleagues import remove_representative
 from post.services import send_later
 from tests.members import build_firms
 from tests.support import build, colleague
@@ -12,6 +15,7 @@ from tests.support.succession import MOBILE, Office, open_page
 
 pytestmark = pytest.mark.usefixtures("english", "cluster")
 
+HER_EMAIL = "mina@example.org"
 LANDLINE = "06133330000"
 
 
@@ -105,3 +109,25 @@ def test_phone_for_customers_follows_the_contact(office, url, name, left):
     erase(office, url, firm)
 
     assert firm.public_phone == left
+
+
+@pytest.mark.parametrize(("name", "email"), [("Mina", HER_EMAIL), ("Mr Reza", ""), ("", "")])
+def test_removal_pauses_only_his_email(office, name, email):
+    firm = employ(office, name, PHONE, contact_email=HER_EMAIL)
+
+    remove_representative(representative=firm.representatives.get(), by=office.clerk, reason="He has left.")
+
+    contact = current_contact(firm)
+    assert contact.phone == ""
+    assert contact.email == email
+
+
+def test_colleagues_open_draft_keeps_her_answers(office, url):
+    firm = employ(office, "Reza", PHONE)
+    payload = {"contacts": {"contact_person": ["Reza"], "contact_phone": [PHONE]}, "who": {"name": ["Looms"]}}
+    draft = RegistrationDraft.objects.create(firm=firm, contact="sara@example.org", payload=payload)
+
+    erase(office, url, firm)
+
+    draft.refresh_from_db()
+    assert draft.payload == {"contacts": {"contact_person": [""], "contact_phone": [""]}, "who": payload["who"]}

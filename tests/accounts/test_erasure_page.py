@@ -7,10 +7,8 @@ from django.urls import reverse
 
 from council.models import Comment, Seat
 from council.notifications.message_kinds import INVITATION
-from members.domain.contacts import current_contact
-from members.models import FirmChange, FirmReview, RegistrationDraft
+from members.models import FirmChange, FirmReview
 from members.services.answers import send_answer
-from members.services.colleagues import remove_representative
 from members.services.directory import publish_firm
 from members.services.enquiries import write_to_firm
 from members.services.leaving import leave_cluster
@@ -357,27 +355,6 @@ def test_producer_takes_only_a_ticked_account(office, staff):
 
     assert reread(office.reza).is_pseudonym
     assert reread(idea).is_removed
-
-
-@pytest.mark.parametrize(("name", "email"), [("Mina", HER_EMAIL), ("Mr Reza", ""), ("", "")])
-def test_removal_pauses_only_his_email(office, name, email):
-    firm = employ(office, contact_person=name)
-
-    remove_representative(representative=firm.representatives.get(), by=office.clerk, reason="He has left.")
-
-    contact = current_contact(firm)
-    assert contact.phone == ""
-    assert contact.email == email
-
-
-def test_colleagues_open_draft_keeps_her_answers(office, url):
-    firm = employ(office, contact_person="Reza")
-    payload = {"contacts": {"contact_person": ["Reza"], "contact_phone": [PHONE]}, "who": {"name": ["Looms"]}}
-    draft = RegistrationDraft.objects.create(firm=firm, contact="sara@example.org", payload=payload)
-
-    erase(office, url)
-
-    assert reread(draft).payload == {"contacts": {"contact_person": [""], "contact_phone": [""]}, "who": payload["who"]}
 
 
 @pytest.mark.parametrize(("greeting", "state"), [("Dear Reza,", "dropped"), ("Dear Rezaei,", "waiting")])
